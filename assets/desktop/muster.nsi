@@ -133,5 +133,6 @@ Section Uninstall
   Delete "${COMMAND}"
   !insertmacro ForEachExtension Unregister
   DeleteRegKey HKCU "Software\Classes\Muster.File"
+  DeleteRegKey HKCU "Software\Classes\AppUserModelId\Muster"
   DeleteRegKey HKCU "${UNINSTALL}"
 SectionEnd

@@ -19,6 +19,7 @@
 //! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws compare the outputs with
 //! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks, and the number of a
 //! finding. `climb` plays teams that follow Muster's advice, and `steps` teams that follow its next step.
+//! `delivery` holds the promise to deliver answers against routes that fail and return.
 //!
 //! `MUSTER_SERIES` sets the number of series, and `MUSTER_SEED` the first one.
 
@@ -26,6 +27,7 @@
 
 mod climb;
 mod continuation;
+mod delivery;
 mod engagement;
 mod files;
 mod imports;

@@ -69,6 +69,7 @@ fn joining(change: impl FnOnce(&mut SyncState, &mut JoinStatus)) -> NodeState {
     let mut status = JoinStatus {
         other_format: None,
         inviter: "Mara Okafor".to_owned(),
+        since: fake_node::NOW,
         words: None,
         is_listed: false,
         is_in_folder: false,

@@ -20,7 +20,7 @@ use std::{ffi::OsString, path::PathBuf, process::ExitCode};
 
 use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand, error::ErrorKind};
 
-pub use self::window::{Window, WindowFailure};
+pub use self::window::{Window, WindowFailure, WindowStart};
 use self::{
     arguments::{files, global::GlobalOptions},
     commands::DataCommand,
@@ -33,6 +33,7 @@ use muster_system::{
     background::turns::Turn,
     diagnostics::{self, Verbosity},
     installation,
+    machine_settings::MachineSettings,
 };
 
 /// Assess the maturity of a security programme together, offline, without a server.
@@ -119,6 +120,9 @@ pub fn main(args: impl Iterator<Item = OsString>, window: &dyn Window) -> ExitCo
         }
     };
     start_diagnostics(&args);
+    if let Some(relays) = &MachineSettings::current().relays {
+        relays.enforce();
+    }
     let format = if args.globals.json { OutputFormat::Json } else { OutputFormat::Text };
     let mut out = CliOutput::standard(format);
     let new_data_dir = args.globals.data_dir().ok().filter(|_| creates_data(args.command.as_ref()));
@@ -178,7 +182,7 @@ async fn dispatch_command(
     match command {
         CliCommand::Util(command) => command.run(CliArgs::command(), window, out)?,
         CliCommand::Demo(args) => commands::demo::run(args, window, out).await?,
-        CliCommand::Serve(args) => commands::serve::run(&args, globals, out).await?,
+        CliCommand::Serve(args) => commands::serve::run(&args, globals, window, out).await?,
         CliCommand::Doctor(args) => {
             commands::doctor::run(args, globals, &window.missing_scripts(), out).await?;
         }

@@ -44,7 +44,7 @@ use muster_sync::{
     },
 };
 use muster_system::{
-    background::{BackgroundState, BackgroundSync, Duty},
+    background::{BackgroundState, BackgroundSync},
     keychain, local_time,
 };
 use tokio::sync::broadcast::error::RecvError;
@@ -334,12 +334,8 @@ impl CliSession {
 
     /// Reads the state of background sync.
     pub(super) fn background(&self) -> BackgroundState {
-        match BackgroundSync::of_user(&self.data_dir).map(|it| it.duty(clock::now())) {
-            None => BackgroundState::Unavailable,
-            Some(Duty::Serve) => BackgroundState::On,
-            // The consent may remain, but only the window acts on it.
-            Some(Duty::Yield | Duty::Retire) => BackgroundState::Off,
-        }
+        let background = BackgroundSync::of_user(&self.data_dir);
+        background.map_or(BackgroundState::Unavailable, |it| it.state_at(clock::now()))
     }
 
     /// Returns the data directory.

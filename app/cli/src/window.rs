@@ -2,7 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_core::{import::open_file::OpenedFile, text::advice::Advice};
+use muster_base::ids::{ReviewId, WorkspaceId};
+use muster_core::{
+    import::open_file::OpenedFile,
+    text::{advice::Advice, i18n::Locale},
+};
 use muster_demo::DemoWindow;
 use muster_sync::node::command::NodeOptions;
 
@@ -13,19 +17,26 @@ use crate::{
 
 /// The window of the program.
 pub trait Window {
-    /// Opens the window, with `file` if there is one. Returns when it is closed.
-    fn open(
-        &self,
-        node: NodeOptions,
-        file: Option<PathBuf>,
-        demo: Option<DemoWindow>,
-    ) -> Result<(), WindowFailure>;
+    /// Opens the window. Returns when it is closed.
+    fn open(&self, node: NodeOptions, start: WindowStart) -> Result<(), WindowFailure>;
+
+    /// Returns the language of the window on `data_dir`, which notifications share.
+    fn locale(&self, data_dir: &Path) -> Locale;
 
     /// Returns the keyboard shortcuts that work on every page, with their effects, for the manual page.
     fn shortcuts(&self) -> Vec<(String, &'static str)>;
 
     /// Returns the common scripts, such as Thai, for which the window finds no font on this computer.
     fn missing_scripts(&self) -> Vec<&'static str>;
+}
+
+/// The things that the window begins with.
+#[derive(Debug, Default)]
+pub struct WindowStart {
+    pub file: Option<PathBuf>,
+    /// The organisation to show, and its review.
+    pub site: Option<(WorkspaceId, Option<ReviewId>)>,
+    pub demo: Option<DemoWindow>,
 }
 
 /// Reason why the window didn't open.
@@ -44,7 +55,12 @@ pub(super) fn open_window(
     file: Option<&Path>,
 ) -> Result<(), Failure> {
     let node = globals.node_options(NetworkNeed::Network)?;
-    window.open(node, file.map(Path::to_owned), None).map_err(|failure| {
+    // A click on a notification gives ids. Names can't be looked up before the window has opened the data.
+    let workspace = globals.workspace.as_deref().and_then(|it| it.parse().ok());
+    let review = globals.review.as_deref().and_then(|it| it.parse().ok());
+    let site = workspace.map(|it| (it, review));
+    let start = WindowStart { file: file.map(Path::to_owned), site, demo: None };
+    window.open(node, start).map_err(|failure| {
         Failure::Failed(match (failure, file) {
             (WindowFailure::NoDisplay(advice), Some(file)) => {
                 Advice::new(advice.headline, format!("Without a window: `{}`", file_command(file)))

@@ -14,6 +14,7 @@
 //! **Invariant:** the user may take the step, and it never passes answers that wait on this device. Following the steps ends
 //! at a signed result, a shared estimate or a wait. `tests/laws/steps.rs` holds that against random teams.
 
+pub mod notification;
 mod words;
 
 use muster_base::{
@@ -582,10 +583,15 @@ impl Site<'_> {
         let plan = PlanView::new(workspace, review, self.today);
         let work = telling::open_work(workspace, &plan);
         let is_orphaned = work.iter().any(|it| self.has_owner_left(it));
-        if (is_orphaned || self.lacks_owners(&plan)) && self.may(Permission::ChangePlan) {
+        let has_people_to_tell = self.has_people_to_tell(&work);
+        // A user who has shared the result without owners doesn't want any. But an email would leave the suggested ones out.
+        let wants_owners = !self.is_shared() || has_people_to_tell;
+        if (is_orphaned || wants_owners && self.lacks_owners(&plan))
+            && self.may(Permission::ChangePlan)
+        {
             return NextStep::GiveOwners;
         }
-        if self.has_people_to_tell(&work) {
+        if has_people_to_tell {
             return NextStep::Tell;
         }
         match work.iter().find(|it| self.needs_status(it)) {
@@ -598,10 +604,9 @@ impl Site<'_> {
         self.situation.synced.sync.handouts.shared_reviews.contains(&self.review.id)
     }
 
-    /// Returns whether a team's open findings need owners: none has one, or Muster can suggest one that is missing. A user
-    /// who has shared the result like that doesn't want any.
+    /// Returns whether a team's open findings need owners: none has one, or Muster can suggest one that is missing.
     fn lacks_owners(&self, plan: &PlanView) -> bool {
-        if self.workspace.is_alone() || self.is_shared() {
+        if self.workspace.is_alone() {
             return false;
         }
         let work: Vec<_> =

@@ -3,6 +3,7 @@
 use muster_core::text::{
     advice::{self, Advice},
     i18n::tr,
+    versions::with_download_address,
 };
 
 use super::{ReportError, ReportKind, signed_file::ReportCheckError};
@@ -66,7 +67,10 @@ impl ReportCheckError {
             Self::Unsigned => {
                 Advice::new(tr!("report-check-unsigned"), tr!("report-check-unsigned-remedy"))
             }
-            Self::Newer => Advice::new(tr!("report-check-newer"), tr!("report-check-newer-remedy")),
+            Self::Newer => Advice::new(
+                tr!("report-check-newer"),
+                with_download_address(tr!("report-check-newer-remedy")),
+            ),
             Self::NoCode => {
                 Advice::new(tr!("report-check-no-code"), tr!("report-check-no-code-remedy"))
             }

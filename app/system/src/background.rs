@@ -2,10 +2,14 @@
 //!
 //! All state is in files of the data folder, so that the window, commands, the installer and that process agree on it.
 //!
-//! **Invariant:** there is a login entry only with consent, and only until the process finds that [`PERIOD`] has passed.
+//! **Invariant:** there is a login entry only with consent, and only until the process finds that its duty has ended.
 
 mod launcher;
+#[cfg(any(windows, target_os = "macos"))]
+mod login_entry;
 pub mod turns;
+#[cfg(not(any(windows, target_os = "macos")))]
+mod xdg_autostart;
 
 use std::{
     fs, io,
@@ -14,17 +18,25 @@ use std::{
     time::Duration,
 };
 
-use muster_base::time::Timestamp;
+use muster_base::{
+    ids::{ReviewId, WorkspaceId},
+    time::Timestamp,
+};
 use muster_sync::{format::direct_sync::Consent, store::FileLock};
 
 pub use self::launcher::Launcher;
 use crate::{
     data_location::{DataFolderKind, DataLocation},
+    machine_settings::{MachineSettings, SettingsFile},
     output_files,
 };
 
 /// Time for which Muster syncs after the window was last open.
 pub const PERIOD: Duration = Duration::from_hours(30 * 24);
+/// Longest time for which an open review keeps it syncing after that.
+const LONGEST_PERIOD: Duration = Duration::from_hours(90 * 24);
+/// File with the time in milliseconds until which open reviews need sync. The process reads it before it has any key.
+const NEEDED_FILE: &str = "background.needed";
 /// File with [`DECLINED`], or with the time of the last use in milliseconds. It is missing until the user is asked.
 const CONSENT_FILE: &str = "background";
 const DECLINED: &str = "off";
@@ -39,6 +51,8 @@ pub enum BackgroundState {
     /// This data folder has none: it is named, portable or a demo.
     #[default]
     Unavailable,
+    /// The computer's settings file rules it out.
+    Forbidden,
     Unasked,
     Off,
     On,
@@ -48,7 +62,8 @@ pub enum BackgroundState {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Duty {
     Serve,
-    /// It ends, because an installer or another copy of the program takes over, or the login entry was removed.
+    /// It ends, because an installer or another copy of the program takes over, the login entry was removed, or the
+    /// settings file can't be read.
     Yield,
     /// It ends and removes the login entry.
     Retire,
@@ -99,7 +114,9 @@ impl BackgroundSync {
 
     /// Reads the state. A login entry that the user or their company has removed or disabled counts as off.
     pub fn state(&self) -> BackgroundState {
-        if self.read(CONSENT_FILE).is_none() {
+        if MachineSettings::current().forbids_background {
+            BackgroundState::Forbidden
+        } else if self.read(CONSENT_FILE).is_none() {
             BackgroundState::Unasked
         } else if self.last_use().is_none()
             || self.is_registered() && !self.launcher.has_login_entry()
@@ -110,15 +127,30 @@ impl BackgroundSync {
         }
     }
 
+    /// Like [`Self::state`], for a process that doesn't [renew](Self::renew) it: a consent without a duty counts as off.
+    pub fn state_at(&self, now: Timestamp) -> BackgroundState {
+        match self.state() {
+            BackgroundState::On if self.duty(now) != Duty::Serve => BackgroundState::Off,
+            state @ (BackgroundState::Unavailable
+            | BackgroundState::Forbidden
+            | BackgroundState::Unasked
+            | BackgroundState::Off
+            | BackgroundState::On) => state,
+        }
+    }
+
     /// Stores the user's answer, and starts or ends background sync.
     ///
     /// # Errors
     ///
-    /// The system refuses the login entry or the process. Background sync is off then.
+    /// The system or the settings file refuses the login entry or the process. Background sync is off then.
     pub fn set_consent(&self, consent: Consent, now: Timestamp) -> io::Result<()> {
         if consent == Consent::Declined {
             self.write(CONSENT_FILE, DECLINED)?;
             return self.retire();
+        }
+        if MachineSettings::current().forbids_background {
+            return Err(io::ErrorKind::PermissionDenied.into());
         }
         let started = self.start(now);
         if started.is_err() {
@@ -142,14 +174,43 @@ impl BackgroundSync {
         match self.state() {
             BackgroundState::On => self.start(now),
             BackgroundState::Off => self.set_consent(Consent::Declined, now),
-            BackgroundState::Unavailable | BackgroundState::Unasked => Ok(()),
+            BackgroundState::Unavailable
+            | BackgroundState::Forbidden
+            | BackgroundState::Unasked => Ok(()),
         }
+    }
+
+    /// Notes the time until which open reviews need sync; `None` if none does.
+    pub fn set_needed_until(&self, end: Option<Timestamp>) -> io::Result<()> {
+        if self.needed_until() == end {
+            return Ok(());
+        }
+        self.write(NEEDED_FILE, &end.map(|it| it.0.to_string()).unwrap_or_default())
+    }
+
+    fn needed_until(&self) -> Option<Timestamp> {
+        self.read(NEEDED_FILE)?.parse().ok().map(Timestamp)
     }
 
     /// Starts the process, unless it runs.
     pub fn start_process(&self) -> io::Result<()> {
-        let is_running = self.lock_process()?.is_none();
-        if is_running { Ok(()) } else { self.launcher.start_process() }
+        if self.is_running()? { Ok(()) } else { self.launcher.start_process() }
+    }
+
+    /// Returns whether the process runs.
+    pub fn is_running(&self) -> io::Result<bool> {
+        Ok(self.lock_process()?.is_none())
+    }
+
+    /// Opens the window at `workspace`, and at `review` if one is given.
+    pub fn open_window(&self, workspace: WorkspaceId, review: Option<ReviewId>) -> io::Result<()> {
+        let workspace = workspace.to_string();
+        let review = review.map(|it| it.to_string());
+        let mut arguments = vec!["--org", &workspace];
+        if let Some(review) = &review {
+            arguments.extend(["--review", review]);
+        }
+        launcher::start_detached(self.program(), &arguments)
     }
 
     /// Takes the lock of the one background process; `None` if another one has it.
@@ -157,10 +218,18 @@ impl BackgroundSync {
         FileLock::try_take(&self.data_dir.join(LOCK_FILE)).map_err(io::Error::other)
     }
 
-    /// Returns the next step of the process. A clock that was set back doesn't prolong [`PERIOD`] without end.
+    /// Returns the next step of the process. A clock that was set back doesn't prolong the duty without end.
     pub fn duty(&self, now: Timestamp) -> Duty {
         let age = self.last_use().map(|it| Duration::from_millis(it.0.abs_diff(now.0)));
-        if age.is_none_or(|it| it >= PERIOD) {
+        let is_needed = self.needed_until().is_some_and(|it| now < it);
+        let period = if is_needed { LONGEST_PERIOD } else { PERIOD };
+        let settings = MachineSettings::read();
+        if age.is_none_or(|it| it >= period) {
+            Duty::Retire
+        } else if matches!(settings.file, SettingsFile::Damaged { .. }) {
+            // The login entry stays, so that sync resumes once the file is corrected.
+            Duty::Yield
+        } else if settings.forbids_background {
             Duty::Retire
         } else if self.is_registered() && self.launcher.has_login_entry() {
             Duty::Serve

@@ -5,13 +5,19 @@
 
 use std::{path::Path, sync::mpsc, thread, time::Duration};
 
-use keyring::{Entry, Error};
+#[cfg(target_os = "macos")]
+use apple_native_keyring_store::keychain::Store;
+use keyring_core::{Entry, Error, api::CredentialStoreApi as _};
 use muster_base::ids::WorkspaceId;
 use muster_sync::{
     format::{bundle::Passphrase, randomness},
     node::{self, NodeHandle, command::CommandError},
     store::FileLock,
 };
+#[cfg(windows)]
+use windows_native_keyring_store::Store;
+#[cfg(all(unix, not(target_os = "macos")))]
+use zbus_secret_service_keyring_store::Store;
 use zeroize::Zeroizing;
 
 use super::installation;
@@ -124,12 +130,13 @@ pub async fn open_locked(node: &NodeHandle) -> bool {
 /// its own, because the keychain may wait for the user, or for ever.
 fn call_keychain<T: Send + 'static>(
     workspace: WorkspaceId,
-    request: impl FnOnce(&Entry) -> keyring::Result<T> + Send + 'static,
+    request: impl FnOnce(&Entry) -> keyring_core::Result<T> + Send + 'static,
 ) -> Result<T, KeychainError> {
     let (sender, receiver) = mpsc::sync_channel(1);
     let call = move || {
-        let reply = Entry::new(SERVICE, &workspace.to_string()).and_then(|it| request(&it));
-        drop(sender.send(reply));
+        // Each call connects again, because the keychain may have started after Muster.
+        let entry = Store::new().and_then(|it| it.build(SERVICE, &workspace.to_string(), None));
+        drop(sender.send(entry.and_then(|it| request(&it))));
     };
     let thread = thread::Builder::new().name("keychain".to_owned()).spawn(call);
     thread.map_err(|err| KeychainError::Unavailable(err.to_string()))?;

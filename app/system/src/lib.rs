@@ -9,7 +9,9 @@ pub mod input_files;
 pub mod installation;
 pub mod keychain;
 pub mod local_time;
+pub mod machine_settings;
 pub mod network;
+pub mod notification;
 pub mod output_files;
 #[cfg(target_os = "linux")]
 pub mod portal;

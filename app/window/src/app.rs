@@ -377,6 +377,7 @@ impl App {
             dropped_files::open_file(ui.ctx(), &mut cx, path);
         }
         shell::ui(ui, &mut cx, &mut self.palette_input);
+        self.close_guard.unrecorded_replies = cx.drafts.intake.replies.count_unrecorded();
         self.close_guard.ui(ui, &mut cx.narrow(|it| &mut it.answer));
         dialog::return_focus(ui.ctx());
         focus::follow_next_pass(ui.ctx());
@@ -492,7 +493,10 @@ impl App {
             }
             NodeEvent::Relay { workspace, status } => {
                 // An offline computer resolves no names. That is ordinary, so the status line is enough.
-                let problem = status.problem().filter(|it| *it != RelayProblem::Name);
+                // So it is for a restriction, which would otherwise warn at every start.
+                let problem = status
+                    .problem()
+                    .filter(|it| !matches!(it, RelayProblem::Name | RelayProblem::Forbidden));
                 if let Some(text) = problem.map(advice::on_relay_problem) {
                     self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
                 }

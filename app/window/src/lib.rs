@@ -28,9 +28,10 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
+use muster_base::ids::{ReviewId, WorkspaceId};
 use muster_core::text::{
     advice::{self, Advice},
-    i18n::{self, SystemLocale, tr},
+    i18n::{self, Locale, SystemLocale, tr},
     labels::capitalize,
 };
 use muster_demo::DemoWindow;
@@ -93,6 +94,8 @@ pub struct WindowOptions {
     pub node: NodeOptions,
     /// File to open, such as a ticket.
     pub file: Option<PathBuf>,
+    /// The organisation to show first, and its review.
+    pub site: Option<(WorkspaceId, Option<ReviewId>)>,
     /// The window's part in `muster demo`, if it has one.
     pub demo: Option<DemoWindow>,
     /// Sync that goes on after the window closes, if the data folder has it.
@@ -133,6 +136,12 @@ pub fn open_window(options: &WindowOptions) -> Result<(), WindowError> {
         mark_closed(&options.node.data_dir);
     }
     result
+}
+
+/// Returns the language that a window on `data_dir` has.
+pub fn read_locale(data_dir: &Path) -> Locale {
+    let (settings, _problem) = WindowSettings::read(&data_dir.join(SETTINGS_FILE));
+    SystemLocale::current().locale(settings.language)
 }
 
 /// The way in which the previous window on a data directory ended.
@@ -259,7 +268,8 @@ fn create_app(
     read_only: Option<String>,
     last_exit: LastExit,
 ) -> App {
-    let WindowOptions { node: NodeOptions { data_dir, .. }, file, demo, background, .. } = options;
+    let WindowOptions { node: NodeOptions { data_dir, .. }, file, site, demo, background, .. } =
+        options;
     let system_locale = SystemLocale::current();
     let settings_file = data_dir.join(SETTINGS_FILE);
     let mut app = App::with_system_locale(system_locale, bridge, Some(settings_file));
@@ -271,6 +281,7 @@ fn create_app(
     }
     app.state_mut().location = DataLocation::of(&data_dir);
     app.state_mut().demo = demo;
+    app.state_mut().wanted_site = site;
     app = app.read_only(read_only).with_data_dir(data_dir);
     if last_exit == LastExit::Crashed {
         app = app.with_crash_notice();

@@ -95,6 +95,8 @@ pub struct WindowState {
     /// Kind and surroundings of the data folder.
     pub location: DataLocation,
     pub background: BackgroundState,
+    /// The organisation to open once all are loaded, and its review.
+    pub wanted_site: Option<(WorkspaceId, Option<ReviewId>)>,
     /// The window's part in `muster demo`, if it has one.
     pub demo: Option<DemoWindow>,
 }
@@ -200,6 +202,7 @@ impl WindowState {
             self.workspace = None;
             self.review = None;
         }
+        self.open_wanted_site(node_state);
         self.update_conflicts(node_state);
         self.follow_new_review(node_state, now);
         self.choose_first_page(node_state, now);
@@ -216,6 +219,15 @@ impl WindowState {
         let is_empty = !has_workspaces && node_state.unopened.is_empty();
         if self.screen == Screen::Home && is_empty {
             self.screen = Screen::Welcome;
+        }
+    }
+
+    fn open_wanted_site(&mut self, node_state: &NodeState) {
+        let is_loaded = |it: &WorkspaceId| node_state.workspaces.contains_key(it);
+        match self.wanted_site.take_if(|(it, _)| node_state.loading_count == 0 && is_loaded(it)) {
+            Some((workspace, Some(review))) => self.open_site(node_state, workspace, review),
+            Some((workspace, None)) => self.open(workspace),
+            None => {}
         }
     }
 

@@ -33,3 +33,4 @@ invite-draft-created = Entwurf erstellt
 invite-compare = Vor der Aufnahme vergleichen Sie sechs Wörter.
 invite-own-device = Öffnen Sie sie auf Ihrem anderen Gerät. Wer sie hat, kann in Ihrem Namen handeln.
 invite-letter-attached = Öffnen Sie die angehängte Datei mit Muster. Oder wählen Sie dort „Ich wurde eingeladen“ und fügen Sie diesen ganzen Text ein.
+invite-letter-get-at = Sie antworten in Muster, einem Programm für Ihren Computer, das kein Konto braucht. Falls Sie es nicht haben, finden Sie es hier: { $url }

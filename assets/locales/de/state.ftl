@@ -157,3 +157,5 @@ state-silent = { $n ->
 state-copy-online = Gerätekopie ist online
 state-copy-online-means = Ein anderer Computer nutzt eine Kopie dieser Gerätedaten. Beenden Sie Muster dort. Ist es nicht Ihrer, lassen Sie dieses Gerät entfernen.
 state-undo-people = das Hinzufügen von Personen
+state-direct-suggested = Über das Relay { $url } Ihrer IT finden sich Ihre Computer; es sieht ihre Adressen, nie den Inhalt.
+state-direct-lan-only = Dieser Computer darf kein öffentliches Relay verwenden und gleicht daher nur im lokalen Netz ab.

@@ -29,7 +29,7 @@ versions-they-update = { $n ->
 }
 versions-they-update-means = Die dortige Version kann nicht mit Ihrer abgleichen. Bitte geben Sie Bescheid; nichts geht verloren.
 versions-you-update = Aktualisieren Sie Muster für den Abgleich mit { $names }
-versions-you-update-means = Ihre Arbeit bleibt erhalten.
+versions-you-update-means = Ihre Arbeit bleibt bei der Aktualisierung erhalten.
 versions-device-older = Älteres Muster
 versions-device-newer = Neueres Muster
 versions-update-to-sign = aktualisieren Sie Muster für die Freigabe, denn { $name } hat eine neuere Version verwendet
@@ -43,3 +43,4 @@ versions-they-may-update = { $n ->
    *[other] { $names } müssen Muster vielleicht noch aktualisieren
 }
 versions-they-may-update-means = Beim letzten Kontakt lief dort eine ältere Version, die nicht mit Ihrer abgleichen kann. Nichts geht verloren.
+versions-download = Download: { $url }

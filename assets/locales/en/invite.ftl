@@ -33,3 +33,4 @@ invite-draft-created = Draft created
 invite-compare = You compare six words before you accept them.
 invite-own-device = Open it on your other device. Anyone who has it can act as you.
 invite-letter-attached = Open the attached file with Muster. Or choose “I was invited” there, and paste this whole text.
+invite-letter-get-at = You answer in Muster, a desktop app that needs no account. If you don't have it, get it here: { $url }

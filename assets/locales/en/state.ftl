@@ -157,3 +157,5 @@ state-silent = { $n ->
 state-copy-online = A copy is online too
 state-copy-online-means = Another computer uses a copy of this device's data. Quit Muster there. If it isn't yours, ask an owner to remove this device.
 state-undo-people = adding people
+state-direct-suggested = Your IT department's relay { $url } helps your computers find each other; it sees their addresses, never the content.
+state-direct-lan-only = This computer may not use a public relay, so it syncs only on the local network.

@@ -29,7 +29,7 @@ versions-they-update = { $n ->
 }
 versions-they-update-means = Their version can't sync with yours, so please tell them. No work is lost.
 versions-you-update = Update Muster to sync with { $names }
-versions-you-update-means = Your work is kept.
+versions-you-update-means = Your work is kept when you update.
 versions-device-older = Older Muster
 versions-device-newer = Newer Muster
 versions-update-to-sign = update Muster to sign this review, because { $name } has used a newer version
@@ -43,3 +43,4 @@ versions-they-may-update = { $n ->
    *[other] { $names } may need to update Muster
 }
 versions-they-may-update-means = At your last contact they had an older version, which can't sync with yours. No work is lost.
+versions-download = download: { $url }

@@ -50,6 +50,17 @@ impl RelayUrl {
         &self.0
     }
 
+    /// Returns the name or IP address in lower case, without a port or a final dot.
+    pub fn host(&self) -> &str {
+        let authority = self.0.split_once("://").map_or(self.as_str(), |(_, rest)| rest);
+        let host = match authority.rsplit_once(':') {
+            // The colons of an IPv6 address stand in brackets.
+            Some((host, port)) if !port.ends_with(']') => host,
+            Some(_) | None => authority,
+        };
+        host.strip_suffix('.').unwrap_or(host)
+    }
+
     /// Returns whether the connection to the relay isn't encrypted, so that the token could be read.
     pub fn is_unencrypted(&self) -> bool {
         self.0.starts_with("http://")

@@ -41,7 +41,7 @@ use crate::{
     replica::{Replica, VerifyReport},
     transport::{
         folder::{FolderError, FolderKind, Urgency},
-        net::ProxyUrl,
+        net::{self, ProxyUrl, RelayCheck},
     },
 };
 
@@ -679,6 +679,22 @@ impl NodeHandle {
         self.run_deferred(move |actor, reply_sender| match actor.open_workspace(workspace) {
             Ok(open) => open.sync_briefly(time_limit, reply_sender),
             Err(err) => send_reply(reply_sender, Err(err)),
+        })
+        .await
+    }
+
+    /// Tries the relay of `workspace` with a connection of its own, and publishes the result as its status. This is for a
+    /// process that doesn't run the network. Returns `None` if no relay may be used, in which case nothing is sent.
+    pub async fn check_relay(
+        &self,
+        workspace: WorkspaceId,
+    ) -> Result<Option<RelayCheck>, CommandError> {
+        let policy =
+            self.run(move |actor| Ok(actor.open_workspace(workspace)?.current_policy())).await?;
+        let Some(check) = net::check_relay(&policy).await else { return Ok(None) };
+        self.run(move |actor| {
+            actor.open_workspace(workspace)?.note_relay_check(&check);
+            Ok(Some(check))
         })
         .await
     }

@@ -20,6 +20,7 @@ mod receipts;
 mod records;
 mod relay_move;
 mod replies;
+mod route;
 mod safety;
 mod single_exchange;
 mod switches;
@@ -73,6 +74,7 @@ use crate::{
         engine::{
             files::FileInput, peers::PeerInput, session::SessionInput, wire::DisconnectReason,
         },
+        net::RelayStatus,
     },
 };
 
@@ -166,6 +168,8 @@ pub(super) struct OpenWorkspace {
     read_only: Option<String>,
     repair_notice: Option<String>,
     network_problem: Option<String>,
+    /// Result of the last trial of the relay while this process didn't run the network.
+    tried_relay: RelayStatus,
     pub(super) unfinished: Vec<UnfinishedStep>,
 }
 
@@ -225,6 +229,7 @@ impl OpenWorkspace {
             read_only,
             repair_notice,
             network_problem: None,
+            tried_relay: RelayStatus::Unused,
             unfinished: Vec::new(),
             context,
         };
@@ -487,7 +492,7 @@ impl OpenWorkspace {
             mode: self.mode,
             switches: self.switches(),
             relay: self.relay(),
-            relay_status: health.relay,
+            relay_status: self.relay_status(),
             address,
             only_here,
             incoming: self.incoming_envelopes(),

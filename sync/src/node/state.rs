@@ -22,7 +22,7 @@ use muster_model::{
 use serde::{Deserialize, Serialize};
 
 use self::{delivery::Delivery, unfinished::UnfinishedStep};
-use super::command::FolderSummary;
+use super::command::{CommandError, FolderSummary};
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
@@ -37,7 +37,7 @@ use crate::{
         attachments::FileStatus,
         engine::wire::DisconnectReason,
         folder::{FolderKind, FolderNotice, FolderProblem, PendingErasure, SkippedFile},
-        net::{ProxyUrl, RelayStatus, Transport},
+        net::{self, ProxyUrl, RelayStatus, Transport},
     },
 };
 
@@ -62,6 +62,8 @@ pub struct NodeState {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct JoinStatus {
     pub inviter: String,
+    /// Time at which the user opened the invitation.
+    pub since: Timestamp,
     /// The verification words, if the admission needs them.
     pub words: Option<String>,
     /// Whether a member's device has said that the request waits for a facilitator.
@@ -147,7 +149,9 @@ impl SyncedWorkspace {
             questions.extend(switches.folder.clone().map(SyncQuestion::Folder));
         }
         if switches.relay_consent.is_none() {
-            questions.extend(switches.relay_operator().map(SyncQuestion::Relay));
+            // No consent could make this computer use a forbidden relay.
+            let usable = switches.relay_operator().filter(|it| !net::is_forbidden(it));
+            questions.extend(usable.map(SyncQuestion::Relay));
         }
         questions
     }
@@ -314,6 +318,23 @@ impl SyncState {
         self.mode != NetworkMode::Off || self.folders.iter().any(works)
     }
 
+    /// Returns the state of this device's way to others over the network.
+    pub fn route(&self) -> Route {
+        let is_busy = self.network_problem == Some(CommandError::NetworkBusy.to_string());
+        let has_no_socket = self.address.is_none() && self.network_problem.is_some() && !is_busy;
+        if self.mode == NetworkMode::Off || has_no_socket {
+            return Route::Missing;
+        }
+        match self.relay_status {
+            RelayStatus::Failed(_) => Route::Missing,
+            RelayStatus::Connected => Route::Working,
+            RelayStatus::Unused | RelayStatus::Connecting if self.mode.uses_relay() => {
+                Route::Unknown
+            }
+            RelayStatus::Unused | RelayStatus::Connecting => Route::Working,
+        }
+    }
+
     /// Returns whether a running Muster has anything to do: the network is on, or there is a shared folder.
     pub fn can_be_served(&self) -> bool {
         self.mode != NetworkMode::Off || self.folders.iter().any(|it| it.kind == FolderKind::Shared)
@@ -323,6 +344,16 @@ impl SyncState {
     pub fn has_peer_besides(&self, device: DeviceId) -> bool {
         self.peers.keys().any(|it| *it != device)
     }
+}
+
+/// State of the way to other devices over the network. It says nothing about whether they are online.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Route {
+    /// The relay is connected, or the mode needs none.
+    Working,
+    /// The relay has neither answered nor failed yet.
+    Unknown,
+    Missing,
 }
 
 /// State of a shared folder or a backup.

@@ -15,6 +15,7 @@ mod protocol;
 mod proxy;
 mod relay_check;
 mod relay_status;
+mod restriction;
 
 use std::{
     collections::BTreeSet,
@@ -45,6 +46,7 @@ pub use self::{
     proxy::{Proxy, ProxyUrl},
     relay_check::{RelayCheck, check_relay},
     relay_status::{RelayProblem, RelayStatus, RelayStep},
+    restriction::{AllowedRelays, is_forbidden},
 };
 use crate::{
     format::{
@@ -158,6 +160,8 @@ impl NetworkEndpoint {
         if !relays.is_empty() {
             health.send_modify(|it| it.relay = RelayStatus::Connecting);
             tasks.spawn(relay_check::watch_relay(endpoint.clone(), policy.clone(), health.clone()));
+        } else if policy.is_forbidden() {
+            health.send_modify(|it| it.relay = RelayStatus::Failed(RelayProblem::Forbidden));
         }
         let old_relays = policy.old_relay_urls();
         if policy.old.stays_reachable && !old_relays.is_empty() {

@@ -1,6 +1,12 @@
 //! The real background process and its login entry, in a home folder of the test. It syncs through a folder, without a network.
 
-use std::{fs, path::PathBuf, process::Command, thread, time::Duration};
+use std::{
+    fs,
+    path::PathBuf,
+    process::{Command, Output},
+    thread,
+    time::Duration,
+};
 
 use muster_sync::store::FileLock;
 use muster_system::background::turns::Turn;
@@ -21,13 +27,30 @@ impl Home {
         home
     }
 
-    fn run(&self, args: &[&str]) -> String {
+    fn try_run(&self, args: &[&str]) -> Output {
         let mut command = Command::new(env!("CARGO_BIN_EXE_muster"));
         command
             .env_clear()
             .env("HOME", self.0.path())
+            .env("XDG_CONFIG_HOME", self.0.path().join("configuration"))
+            .env("MUSTER_SETTINGS", self.0.path().join("settings.toml"))
             .env("DBUS_SESSION_BUS_ADDRESS", "unix:path=/none");
-        let output = command.current_dir(self.0.path()).args(args).output().unwrap();
+        command.current_dir(self.0.path()).args(args).output().unwrap()
+    }
+
+    /// Replaces a file in one step, because the background process may read it at any time.
+    fn write(&self, path: &str, text: &str) {
+        fs::write(self.0.path().join("new"), text).unwrap();
+        fs::rename(self.0.path().join("new"), self.0.path().join(path)).unwrap();
+    }
+
+    fn set_last_use(&self, days_ago: u64) {
+        let last_use = muster_sync::node::clock::now().0 - days_ago * 86_400_000;
+        self.write(".local/share/muster/background", &last_use.to_string());
+    }
+
+    fn run(&self, args: &[&str]) -> String {
+        let output = self.try_run(args);
         assert!(output.status.success(), "{output:?}");
         String::from_utf8(output.stdout).unwrap()
     }
@@ -37,7 +60,7 @@ impl Home {
     }
 
     fn login_entry(&self) -> PathBuf {
-        self.0.path().join(".config/autostart/Muster.desktop")
+        self.0.path().join("configuration/autostart/Muster.desktop")
     }
 
     fn has_login_entry(&self) -> bool {
@@ -80,9 +103,8 @@ fn it_pauses_for_a_window_runs_once_and_leaves_nothing_when_it_is_turned_off() {
 #[test]
 fn it_ends_a_month_after_the_last_use() {
     let home = Home::with_background();
-    let last_use = muster_sync::node::clock::now().0 - 30 * 86_400_000;
-    fs::write(home.data_dir().join("new"), last_use.to_string()).unwrap();
-    fs::rename(home.data_dir().join("new"), home.data_dir().join("background")).unwrap();
+    home.run(&["review", "edit", "--due", "2020-01-31", "--yes"]);
+    home.set_last_use(30);
     home.wait_until_gone();
     assert_eq!(home.run(&["config", "background"]), "off\n");
 }
@@ -109,4 +131,40 @@ fn disabling_the_login_entry_turns_it_off() {
     fs::write(home.login_entry(), entry + "\nHidden=true\n").unwrap();
     wait_until(|| !home.is_locked("background.lock"));
     assert_eq!(home.run(&["config", "background"]), "off\n");
+}
+
+#[test]
+fn a_due_date_keeps_it_on_duty_for_at_most_ninety_days() {
+    let home = Home::with_background();
+    let due = muster_system::local_time::today().plus_days(200).to_string();
+    home.run(&["review", "edit", "--due", &due, "--yes"]);
+    wait_until(|| home.data_dir().join("background.needed").exists());
+    home.set_last_use(89);
+    assert_eq!(home.run(&["config", "background"]), "on\n");
+    home.set_last_use(90);
+    home.wait_until_gone();
+}
+
+#[test]
+fn the_settings_file_ends_it_and_keeps_it_off() {
+    let home = Home::with_background();
+    home.write("settings.toml", "background = false");
+    home.wait_until_gone();
+    assert_eq!(home.run(&["config", "background"]), "off\n");
+    let refusal = String::from_utf8(home.try_run(&["config", "background", "on"]).stderr).unwrap();
+    assert!(refusal.contains("Your IT department doesn't allow"), "{refusal}");
+    assert!(!home.has_login_entry());
+}
+
+#[test]
+fn a_damaged_settings_file_stops_it_until_it_is_corrected() {
+    let home = Home::with_background();
+    home.write("settings.toml", "\nbackground = maybe");
+    wait_until(|| !home.is_locked("background.lock"));
+    assert_eq!(home.run(&["config", "background"]), "off\n");
+    let doctor = String::from_utf8(home.try_run(&["doctor"]).stdout).unwrap();
+    assert_eq!(doctor.matches("settings.toml (line 2").count(), 1, "{doctor}");
+    home.write("settings.toml", "background = true");
+    assert!(home.has_login_entry());
+    assert_eq!(home.run(&["config", "background"]), "on\n");
 }

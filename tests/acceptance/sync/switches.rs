@@ -118,6 +118,8 @@ fn a_relay_is_set_and_agreed_to_while_another_muster_runs_the_network() {
 fn those_at_the_old_relay_are_named_and_an_email_brings_them_the_new_one() {
     let team = Team::with_ben();
     let Team { ana, ben, .. } = &team;
+    // Her `serve` was killed, perhaps before it had stored that she has met him.
+    ana.sync_with(ben);
     let notes = || ana.ok(&["--offline", "status"]);
     let old_relay = |device: &Device| device.json(&["--offline", "config"])["old-relay"].clone();
     ana.create_assessment("five-dimensions", "Security");
@@ -207,4 +209,32 @@ fn a_command_searches_the_network_only_for_devices_that_lack_the_folder() {
     assert!(meets_ana());
     ana.ok(&["folder", "add", &folder]);
     assert!(!meets_ana());
+}
+
+#[test]
+fn the_settings_file_suggests_a_relay_names_the_download_and_forbids_other_relays() {
+    let team = Team::new();
+    let file = team.path("settings.toml");
+    let settings = "relays = ['127.0.0.1']\nsuggested-relay = 'http://127.0.0.1:1'\ndownload = 'https://it.example/muster'";
+    fs::write(&file, settings).unwrap();
+    let run = |device: &Device, args: &[&str]| {
+        let output = device.run_with_variables(&[("MUSTER_SETTINGS", &file)], args);
+        (output.code, output.out + &output.err)
+    };
+    let (code, question) = run(&team.ana, &["invite", "Ben", "--out=-"]);
+    assert!(code == 3 && question.contains("relay http://127.0.0.1:1"), "it replaces no consent");
+    let ticket = team.path("ben.muster-ticket");
+    run(&team.ana, &["--offline", "invite", "Ben", "--out", &ticket, "--yes"]);
+    assert_eq!(mode(&team.ana), "http://127.0.0.1:1");
+    assert!(fs::read_to_string(&ticket).unwrap().contains("here: https://it.example/muster\n"));
+    for other in ["public", "https://localhost:1"] {
+        let (code, refusal) = run(&team.ana, &["config", "sync", other, "--yes"]);
+        assert!(code == 1 && refusal.contains("IT department doesn't allow"), "{refusal}");
+    }
+
+    fs::write(&file, "relays = []").unwrap();
+    let (_, joined) = run(&team.ben, &["join", &ticket]);
+    assert!(joined.contains("IT department doesn't allow this relay"), "{joined}");
+    assert!(joined.contains("muster export"), "{joined}");
+    assert!(!run(&team.ben, &["doctor"]).1.contains("relay, connection"), "it isn't even tried");
 }

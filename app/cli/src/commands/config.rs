@@ -68,7 +68,7 @@ enum Key {
     Relay,
     /// The relay that the team has left, which stays in use for 30 days. An owner ends that early with none
     OldRelay,
-    /// Keep syncing after the window closes and from login, for a month: on or off
+    /// Keep syncing after the window closes and from login, for one to three months: on or off
     Background,
     /// Proxy for relays: its address, - to read that from standard input, or system
     Proxy,
@@ -207,6 +207,9 @@ fn set_background(session: &CliSession, value: &str) -> Result<(), Failure> {
     };
     let background =
         BackgroundSync::of_user(session.data_dir()).ok_or_else(Failure::no_background)?;
+    if consent == Consent::Given && background.state() == BackgroundState::Forbidden {
+        return Err(Failure::Failed(advice::on_forbidden_background()));
+    }
     if consent == Consent::Given
         && !session.node_state().workspaces.values().any(|it| it.sync.can_be_served())
     {

@@ -9,7 +9,7 @@ use muster_system::diagnostics;
 
 use crate::{
     output::{CliOutput, failure::Failure, quote_for_shell},
-    window::{Window, WindowFailure},
+    window::{Window, WindowFailure, WindowStart},
 };
 
 /// Watch four devices answer offline, sync and arrive at one result
@@ -87,6 +87,8 @@ fn open_window(window: &dyn Window, data_dir: PathBuf, part: DemoWindow) -> Resu
     let mode = Some(NetworkMode::Loopback);
     let node = NodeOptions { data_dir, mode, network: true, describe_refusal: english_refusal };
     // The window needs the main thread. The colleagues' devices run on the runtime's workers meanwhile.
-    tokio::task::block_in_place(|| window.open(node, None, Some(part)))
-        .map_err(|(WindowFailure::NoDisplay(it) | WindowFailure::Data(it))| Failure::Failed(it))
+    tokio::task::block_in_place(|| {
+        window.open(node, WindowStart { demo: Some(part), ..WindowStart::default() })
+    })
+    .map_err(|(WindowFailure::NoDisplay(it) | WindowFailure::Data(it))| Failure::Failed(it))
 }

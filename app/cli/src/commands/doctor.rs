@@ -1,5 +1,6 @@
 //! `muster doctor`.
 
+mod delivery;
 mod environment;
 mod folders;
 mod relay;
@@ -106,7 +107,10 @@ pub(crate) async fn run(
                 findings.extend(check_safety(&session).await);
                 findings.extend(trials);
                 findings.extend(check_template(&session));
-                findings.extend(relay::check_relays(&session.node_state()).await);
+                findings.extend(relay::check_relays(&session).await);
+                findings.extend(delivery::check_background(&session));
+                // The trial of the relays has shown whether there is a route.
+                findings.extend(delivery::check_answers(&session));
                 findings.extend(session.removal_warning().map(|it| {
                     bad_finding("removed", it).with_remedy("Ask an owner for a new invitation")
                 }));
@@ -117,6 +121,7 @@ pub(crate) async fn run(
             Err(failure) => findings.push(unreadable_workspaces(&failure)),
         }
     }
+    findings.extend(delivery::check_settings_file());
     let missing_scripts = missing_scripts.to_vec();
     findings.extend(
         tokio::task::spawn_blocking(move || environment::check_environment(&missing_scripts))

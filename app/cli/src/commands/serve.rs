@@ -24,6 +24,7 @@ use crate::{
     output::{CliOutput, failure::Failure, folder},
     session::CliSession,
     shared::network::{explain_missing_relay, mode::print_questions, wait_for_relay},
+    window::Window,
 };
 
 const TAKES_OVER: &str = "Another Muster is syncing here. This one takes over when it ends.";
@@ -52,17 +53,26 @@ enum TurnEnd {
     Stopped,
 }
 
+/// The circumstances in which a turn begins.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum TurnStart {
+    /// A window or a command has just had the data folder.
+    AfterForeground,
+    Unattended,
+}
+
 pub(crate) async fn run(
     args: &Args,
     globals: &GlobalOptions,
+    window: &dyn Window,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     // Signals are handled before the first line is printed, because a script may send one as soon as it reads that.
     let end = end_signal()?;
     if args.background {
-        return background::run(globals, end, out).await;
+        return background::run(globals, window, end).await;
     }
-    take_turns(globals, end, out, serve).await?;
+    take_turns(globals, end, out, async |session, _, out| serve(session, out).await).await?;
     out.note("Stopped; everything is saved")
 }
 
@@ -71,12 +81,14 @@ async fn take_turns(
     globals: &GlobalOptions,
     end: impl Future<Output = ()>,
     out: &mut CliOutput,
-    mut work: impl AsyncFnMut(&CliSession, &mut CliOutput) -> Result<TurnEnd, Failure>,
+    mut work: impl AsyncFnMut(&CliSession, TurnStart, &mut CliOutput) -> Result<TurnEnd, Failure>,
 ) -> Result<(), Failure> {
     let data_dir = globals.data_dir()?;
     let mut end = pin!(end);
+    let mut start = TurnStart::Unattended;
     loop {
         let Some(_turn) = Turn::for_serve(&data_dir) else {
+            start = TurnStart::AfterForeground;
             out.note(TAKES_OVER)?;
             tokio::select! {
                 () = wait_until(|| !is_foreground_active(&data_dir)) => continue,
@@ -86,10 +98,11 @@ async fn take_turns(
         let session =
             CliSession::open(globals, NetworkNeed::Network, globals.workspace.as_deref()).await?;
         let ending = tokio::select! {
-            result = work(&session, out) => result,
+            result = work(&session, start, out) => result,
             () = wait_until(|| is_foreground_active(&data_dir)) => Ok(TurnEnd::Paused),
             () = &mut end => Ok(TurnEnd::Stopped),
         };
+        start = TurnStart::Unattended;
         session.close().await.iter().try_for_each(|it| out.note(it))?;
         if ending? == TurnEnd::Stopped {
             return Ok(());

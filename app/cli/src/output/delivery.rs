@@ -84,15 +84,13 @@ fn describe_submission(
     review: &Review,
     background: BackgroundState,
 ) -> Option<String> {
-    let AnswerStatus { headline, sentence, email } =
+    let AnswerStatus { headline, sentence, email, .. } =
         delivery::describe_delivery(synced, review, background, clock::now())?;
     let facilitator = synced.sync.deliveries.get(&review.id)?.facilitator;
     let name = labels::member_name(&synced.workspace, facilitator);
     let mut text = match email {
-        None => format!("{headline}. {sentence}"),
-        Some(EmailOffer::Instead) => {
-            format!("Your answers will be delivered when you and {name} are both online.")
-        }
+        None => format!("{headline}. {sentence}").trim_end().to_owned(),
+        Some(EmailOffer::Instead) => sentence,
         Some(EmailOffer::Again) if updates::describe_needed_update(synced).is_some() => {
             format!("{headline}. {sentence}")
         }

@@ -13,17 +13,18 @@ use muster_model::{
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{
-        SyncQuestion, SyncedWorkspace,
+        Route, SyncQuestion, SyncState, SyncedWorkspace,
         delivery::{Delivery, DeliveryStage, is_facilitator},
     },
     replica::BundleSummary,
     store::KeyProtection,
+    transport::net::RelayProblem,
 };
 use muster_system::background::BackgroundState;
 
 use crate::{
     setup::{example, folder, silence::Silence, updates},
-    text::{day::format_day_of, i18n::tr, labels},
+    text::{advice, day::format_day_of, i18n::tr, labels},
 };
 
 /// Description of where answers or changes are, with the file that would take them further.
@@ -70,6 +71,20 @@ pub struct AnswerStatus {
     pub headline: String,
     pub sentence: String,
     pub email: Option<EmailOffer>,
+    /// Whether Muster promises to deliver them after it is closed.
+    pub is_promised: bool,
+}
+
+impl AnswerStatus {
+    fn new(headline: String, sentence: String, email: Option<EmailOffer>) -> Self {
+        Self { headline, sentence, email, is_promised: false }
+    }
+
+    /// Returns the sentence for the window, which says whether it can be closed.
+    pub fn sentence_in_window(&self) -> String {
+        let close = if self.is_promised { tr!("delivery-can-close") } else { "" };
+        format!("{} {close}", self.sentence).trim().to_owned()
+    }
 }
 
 /// The reason to offer an email with the answers.
@@ -100,7 +115,7 @@ pub fn describe_delivery(
         return Some(status);
     }
     let name = &labels::member_name(workspace, facilitator);
-    let status = |headline, sentence, email| Some(AnswerStatus { headline, sentence, email });
+    let status = |headline, sentence, email| Some(AnswerStatus::new(headline, sentence, email));
     if let Some(since) = (Silence { workspace, sync, now }).uncollected_since(review) {
         let sentence = tr!("delivery-uncollected-means", day = format_day_of(since));
         return status(
@@ -114,28 +129,19 @@ pub fn describe_delivery(
         background == BackgroundState::On && sync.safety.key != KeyProtection::Passphrase;
     match stage {
         DeliveryStage::Saved | DeliveryStage::InUnusedFolder | DeliveryStage::WithColleague(_) => {
-            let stops = (!keeps_trying).then(|| tr!("delivery-no-background", name = name));
-            match why_stuck(synced, review, name, now).or(stops) {
-                Some(reason) => status(
-                    tr!("delivery-one-more", name = &me.name),
-                    reason,
-                    Some(EmailOffer::Needed),
-                ),
-                None => status(
-                    tr!("delivery-thanks", name = &me.name),
-                    tr!("delivery-later", name = name),
-                    Some(EmailOffer::Instead),
-                ),
+            let stops = (!keeps_trying).then(|| describe_missing_background(background, name));
+            if let Some(reason) = why_stuck(synced, review, name, now).or(stops) {
+                let headline = tr!("delivery-one-more", name = &me.name);
+                return status(headline, reason, Some(EmailOffer::Needed));
             }
+            Some(describe_waiting(sync, &me.name, name))
         }
-        DeliveryStage::Leaving => {
-            let sentence = if keeps_trying {
-                tr!("delivery-can-close")
-            } else {
-                tr!("delivery-leaving-means")
-            };
-            status(tr!("delivery-leaving", name = name), sentence.to_owned(), None)
-        }
+        DeliveryStage::Leaving => Some(AnswerStatus {
+            headline: tr!("delivery-leaving", name = name),
+            sentence: if keeps_trying { "" } else { tr!("delivery-leaving-means") }.to_owned(),
+            email: None,
+            is_promised: keeps_trying,
+        }),
         DeliveryStage::InBundle => status(
             tr!("delivery-emailed", name = name),
             tr!("delivery-emailed-means").to_owned(),
@@ -151,6 +157,20 @@ pub fn describe_delivery(
             status(tr!("delivery-delivered", name = name), remainder, None)
         }
     }
+}
+
+/// Describes answers that nothing is known to hold up. They are promised only once the route has proved to work.
+fn describe_waiting(sync: &SyncState, user: &str, facilitator: &str) -> AnswerStatus {
+    let is_promised = sync.route() == Route::Working;
+    let sentence = if !is_promised {
+        tr!("delivery-connecting", name = facilitator)
+    } else if sync.mode == NetworkMode::Lan {
+        tr!("delivery-later-nearby", name = facilitator)
+    } else {
+        tr!("delivery-later", name = facilitator)
+    };
+    let headline = tr!("delivery-thanks", name = user);
+    AnswerStatus { headline, sentence, email: Some(EmailOffer::Instead), is_promised }
 }
 
 /// Says that this device's request to join was refused, for a user who is still answering.
@@ -172,7 +192,7 @@ pub fn describe_drafts(workspace: &Workspace, review: &Review) -> AnswerStatus {
     } else {
         [tr!("answer-unsent"), tr!("answer-unsent-means")]
     };
-    AnswerStatus { headline: headline.to_owned(), sentence: sentence.to_owned(), email: None }
+    AnswerStatus::new(headline.to_owned(), sentence.to_owned(), None)
 }
 
 /// Returns the reason why a running Muster is unlikely to deliver the user's answers to `facilitator`, if there is one.
@@ -192,15 +212,38 @@ fn why_stuck(
         tr!("delivery-send-folder", name = facilitator)
     } else if sync.mode == NetworkMode::Off {
         tr!("delivery-no-sync", name = facilitator)
-    } else if sync.relay_status.problem().is_some() {
+    } else if let Some(restriction) = describe_closed_relay(sync) {
+        restriction
+    } else if sync.route() == Route::Missing {
         tr!("delivery-no-relay", name = facilitator)
-    } else if now.0.saturating_sub(sent.0) >= MAX_WAIT_MS {
+    } else if has_waited_too_long(*sent, now) {
         tr!("delivery-overdue", name = facilitator, day = format_day_of(*sent))
     } else if sync.joining.is_none() && !sync.peers.values().any(|it| it.was_connected) {
         tr!("delivery-never-reached", name = facilitator)
     } else {
         return None;
     })
+}
+
+/// Returns whether answers or a request to join that have waited `since` then count as stuck.
+pub(crate) fn has_waited_too_long(since: Timestamp, now: Timestamp) -> bool {
+    now.0.saturating_sub(since.0) >= MAX_WAIT_MS
+}
+
+/// Names a problem with the relay that another network won't cure.
+fn describe_closed_relay(sync: &SyncState) -> Option<String> {
+    let problem = sync.relay_status.problem();
+    let problem =
+        problem.filter(|it| matches!(it, RelayProblem::Forbidden | RelayProblem::Version))?;
+    Some(format!("{}.", advice::on_relay_problem(problem).headline))
+}
+
+fn describe_missing_background(background: BackgroundState, facilitator: &str) -> String {
+    if background == BackgroundState::Forbidden {
+        let restriction = advice::on_forbidden_background().headline;
+        return tr!("delivery-forbidden-background", name = facilitator, why = restriction);
+    }
+    tr!("delivery-no-background", name = facilitator)
 }
 
 /// Describes a decision or an update that the user's answers or their request to join wait for at `stage`.
@@ -217,32 +260,34 @@ fn describe_obstacle(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<A
     if stage == DeliveryStage::InFolder {
         sentence.extend([" ", tr!("delivery-in-folder"), "."]);
     }
-    Some(AnswerStatus { headline: update.headline, sentence, email: Some(email) })
+    Some(AnswerStatus::new(update.headline, sentence, Some(email)))
 }
 
 /// Describes the refusal of this device's request to join, or that a facilitator has its answers and has yet to decide.
 fn describe_join_answer(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<AnswerStatus> {
     let status = synced.sync.joining.as_ref()?;
     if let Some(why) = &status.refusal {
-        return Some(AnswerStatus {
-            headline: tr!("join-refused", why = why),
-            sentence: tr!("join-refused-means", name = &status.inviter),
-            email: None,
-        });
+        return Some(AnswerStatus::new(
+            tr!("join-refused", why = why),
+            tr!("join-refused-means", name = &status.inviter),
+            None,
+        ));
     }
     let name = status.keeper.as_ref()?;
     if !status.has_files {
-        return Some(AnswerStatus {
-            headline: tr!("delivery-delivered", name = name),
-            sentence: tr!("join-kept").to_owned(),
-            email: None,
-        });
+        return Some(AnswerStatus::new(
+            tr!("delivery-delivered", name = name),
+            tr!("join-kept").to_owned(),
+            None,
+        ));
     }
     // At any later stage, the files are on their way.
-    (stage == DeliveryStage::Saved).then(|| AnswerStatus {
-        headline: tr!("join-files-wait", name = name),
-        sentence: tr!("join-files-wait-means", name = name),
-        email: Some(EmailOffer::Needed),
+    (stage == DeliveryStage::Saved).then(|| {
+        AnswerStatus::new(
+            tr!("join-files-wait", name = name),
+            tr!("join-files-wait-means", name = name),
+            Some(EmailOffer::Needed),
+        )
     })
 }
 
@@ -250,11 +295,12 @@ fn describe_join_answer(synced: &SyncedWorkspace, stage: DeliveryStage) -> Optio
 pub fn describe_joining(synced: &SyncedWorkspace) -> Option<DeliveryNote> {
     let status = synced.sync.joining.as_ref()?;
     let file = Some(OfferedFile { recipient: None, label: tr!("people-write-bundle").to_owned() });
-    if let Some(AnswerStatus { headline, sentence, email }) =
+    if let Some(AnswerStatus { headline, sentence, email, .. }) =
         describe_obstacle(synced, DeliveryStage::Saved)
     {
         return Some(DeliveryNote { headline, sentence, file: email.and(file) });
     }
+    let restriction = describe_closed_relay(&synced.sync);
     let (sentence, file) = if status.is_listed {
         (tr!("join-listed"), None)
     } else if status.is_in_folder {
@@ -263,7 +309,9 @@ pub fn describe_joining(synced: &SyncedWorkspace) -> Option<DeliveryNote> {
         (tr!("delivery-locate"), file)
     } else if synced.sync.mode == NetworkMode::Off {
         (tr!("join-by-file"), file)
-    } else if synced.sync.relay_status.problem().is_some() {
+    } else if let Some(restriction) = &restriction {
+        (restriction.as_str(), file)
+    } else if synced.sync.route() == Route::Missing {
         (tr!("join-no-relay"), file)
     } else {
         (tr!("join-when-online"), file)

@@ -19,6 +19,8 @@ pub enum Guide {
     Exercise,
     /// An administrator who runs a relay for the organisation.
     Relay,
+    /// An administrator who restricts Muster on the organisation's computers.
+    It,
 }
 
 /// A guide in one language, as it is stored.
@@ -62,7 +64,7 @@ macro_rules! guide_files {
 
 impl Guide {
     /// Every guide.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Respondent,
         Self::Guest,
         Self::Facilitator,
@@ -70,6 +72,7 @@ impl Guide {
         Self::Leader,
         Self::Exercise,
         Self::Relay,
+        Self::It,
     ];
 
     /// Returns its name on the command line.
@@ -82,6 +85,7 @@ impl Guide {
             Self::Leader => "leader",
             Self::Exercise => "exercise",
             Self::Relay => "relay",
+            Self::It => "it",
         }
     }
 
@@ -94,6 +98,7 @@ impl Guide {
             Self::Leader => guide_files!(locale, "leader"),
             Self::Exercise => guide_files!(locale, "exercise", text_only),
             Self::Relay => guide_files!(locale, "relay", text_only),
+            Self::It => guide_files!(locale, "it", text_only),
         }
     }
 

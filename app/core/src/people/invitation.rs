@@ -9,6 +9,7 @@ use muster_sync::{
     },
     node::state::NodeState,
 };
+use muster_system::machine_settings::download_address;
 
 use crate::text::{advice::Advice, duration::Workload, i18n::tr, labels, promise};
 
@@ -164,11 +165,13 @@ pub fn file_text(ticket: &Ticket) -> String {
 
 fn paragraphs(ticket: &Ticket, how_to_open: &str) -> Vec<String> {
     let card = InvitationCard::new(ticket);
-    let mut paragraphs = vec![
-        tr!("ask-hello", name = &ticket.heading.invitee),
-        card.to_line(),
-        format!("{} {how_to_open}", tr!("invite-letter-get")),
-    ];
+    let how_to_begin = match download_address() {
+        // The address ends its line, so that no email program takes a full stop for a part of it.
+        Some(url) => format!("{}\n{how_to_open}", tr!("invite-letter-get-at", url = url)),
+        None => format!("{} {how_to_open}", tr!("invite-letter-get")),
+    };
+    let mut paragraphs =
+        vec![tr!("ask-hello", name = &ticket.heading.invitee), card.to_line(), how_to_begin];
     paragraphs.extend(ticket.folder.as_ref().map(|it| tr!("invite-letter-folder", name = it)));
     paragraphs.push(tr!("invite-letter-secret").to_owned());
     paragraphs

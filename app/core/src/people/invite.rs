@@ -16,8 +16,8 @@ use muster_sync::{
 };
 
 use crate::{
-    setup::folder::shared_folder,
-    text::{advice::Advice, i18n::tr},
+    setup::{folder::shared_folder, network_mode},
+    text::advice::Advice,
 };
 
 /// Invites the person of this name.
@@ -95,7 +95,7 @@ pub fn open_invitation<'a>(workspace: &'a Workspace, name: &str) -> Option<&'a I
     open.max_by_key(|it| it.expires)
 }
 
-/// Returns the switch to set before an invitation, given the user's `answer` about the public relay, if they gave one.
+/// Returns the switch to set before an invitation, given the user's `answer` about the suggested relay, if they gave one.
 ///
 /// # Errors
 ///
@@ -107,10 +107,10 @@ pub fn switch_before_inviting(
     let may_choose =
         synced.sync.switches.direct.is_none() && synced.workspace.may(Permission::SetSync).is_ok();
     match answer {
-        Some(Consent::Given) => Ok(may_choose.then_some(DirectSync::PublicRelays)),
+        Some(Consent::Given) => Ok(may_choose.then(network_mode::suggested_sync)),
         _ if !synced.needs_sync_choice() => Ok(None),
         _ if shared_folder(&synced.sync).is_none() => {
-            Err(Advice::new(tr!("state-direct-means"), ""))
+            Err(Advice::new(network_mode::describe_suggested_sync(), ""))
         }
         Some(Consent::Declined) => Ok(Some(DirectSync::Off)),
         None => Ok(None),

@@ -198,13 +198,34 @@ pub fn describe_request(
     member: Option<MemberId>,
     invitation: Option<InviteId>,
 ) -> Option<&'static str> {
-    let workspace = &synced.workspace;
+    requesting_device(&synced.workspace, member, invitation)?;
+    Some(if has_waiting_answers(synced, member, invitation) {
+        tr!("collect-answers-wait")
+    } else {
+        tr!("collect-asks-to-join")
+    })
+}
+
+/// Returns whether the answers of a `member`, or of the holder of `invitation`, wait here with a request to join.
+pub(crate) fn has_waiting_answers(
+    synced: &SyncedWorkspace,
+    member: Option<MemberId>,
+    invitation: Option<InviteId>,
+) -> bool {
+    let device = requesting_device(&synced.workspace, member, invitation);
+    device.is_some_and(|it| synced.sync.waiting_replies.contains(&it))
+}
+
+fn requesting_device(
+    workspace: &Workspace,
+    member: Option<MemberId>,
+    invitation: Option<InviteId>,
+) -> Option<DeviceId> {
     let request = match member {
         Some(member) => workspace.request_of(member)?,
         None => workspace.requests.values().find(|it| Some(it.invite) == invitation)?,
     };
-    let has_answers = synced.sync.waiting_replies.contains(&request.card.device);
-    Some(if has_answers { tr!("collect-answers-wait") } else { tr!("collect-asks-to-join") })
+    Some(request.card.device)
 }
 
 /// Returns whether a person who is asked `question` waits to be accepted. Their answer may be on this device.

@@ -1,12 +1,37 @@
 //! Sentences about direct sync: its reach, and the information that others get.
 
 use muster_sync::{
-    format::{address::NetworkMode, direct_sync::RelayOperator},
+    format::{
+        address::NetworkMode,
+        direct_sync::{DirectSync, RelayOperator},
+        relay::Relay,
+    },
     node::state::{SyncQuestion, SyncState},
-    transport::net::RelayStatus,
+    transport::net::{self, RelayStatus},
 };
+use muster_system::machine_settings::MachineSettings;
 
 use crate::text::{advice, i18n::tr, labels};
+
+/// Returns the way to sync that a new organisation is offered. The computer's settings file can change it.
+pub fn suggested_sync() -> DirectSync {
+    if let Some(url) = &MachineSettings::current().suggested_relay {
+        DirectSync::OwnRelay(Relay { url: url.clone(), token: None })
+    } else if net::is_forbidden(&RelayOperator::Public) {
+        DirectSync::LocalNetwork
+    } else {
+        DirectSync::PublicRelays
+    }
+}
+
+/// Says what the user agrees to with the [`suggested_sync`].
+pub fn describe_suggested_sync() -> String {
+    match suggested_sync() {
+        DirectSync::PublicRelays => tr!("state-direct-means").to_owned(),
+        DirectSync::OwnRelay(relay) => tr!("state-direct-suggested", url = relay.url.as_str()),
+        DirectSync::LocalNetwork | DirectSync::Off => tr!("state-direct-lan-only").to_owned(),
+    }
+}
 
 /// Returns the name of `mode`.
 pub fn mode_name(mode: NetworkMode) -> &'static str {

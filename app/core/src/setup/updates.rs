@@ -7,7 +7,12 @@ use muster_sync::{
     transport::{engine::wire::DisconnectReason, folder::FileFlaw},
 };
 
-use crate::text::{advice::Advice, i18n::tr, labels, versions::describe_update};
+use crate::text::{
+    advice::Advice,
+    i18n::tr,
+    labels,
+    versions::{describe_update, with_download_address},
+};
 
 /// Returns the age of the format that `device` last wrote, unless it is this program's.
 pub fn format_of_device(sync: &SyncState, device: DeviceId) -> Option<OtherFormat> {
@@ -70,5 +75,5 @@ pub fn describe_needed_update(synced: &SyncedWorkspace) -> Option<Advice> {
 fn describe_likely_update(names: &[&str]) -> Advice {
     let headline =
         tr!("versions-they-may-update", names = labels::join_names(names), n = names.len());
-    Advice::new(headline, tr!("versions-they-may-update-means"))
+    Advice::new(headline, with_download_address(tr!("versions-they-may-update-means")))
 }

@@ -17,13 +17,16 @@ use muster_sync::{
     store::{StoreError, disk},
     transport::{engine::wire::DisconnectReason, net::RelayProblem},
 };
-use muster_system::local_time;
+use muster_system::{
+    local_time,
+    machine_settings::{MachineSettings, SettingsFile},
+};
 
 use super::{
     explain,
     i18n::{in_english, tr, tr_or},
     labels::{self, capitalize},
-    versions::{describe_other_format, describe_update},
+    versions::{describe_other_format, describe_update, with_download_address},
 };
 
 /// Explanation of an error for the user.
@@ -80,7 +83,8 @@ pub fn on_command(err: &CommandError) -> Advice {
             (tr_or!("errors-network-off", english), tr!("advice-network-off-remedy"))
         }
         CommandError::OtherVersion => {
-            (tr!("advice-other-version").to_owned(), tr!("advice-other-version-remedy"))
+            let remedy = with_download_address(tr!("advice-other-version-remedy"));
+            return Advice::new(tr!("advice-other-version"), remedy);
         }
         CommandError::Relay(problem) => return on_relay_problem(*problem),
         CommandError::Network(why) => (
@@ -326,9 +330,28 @@ pub fn on_relay(err: RelayError) -> Advice {
     Advice::new(headlines::relay_headline(err), remedy)
 }
 
+/// Explains that the computer's settings file rules out sync in the background.
+pub fn on_forbidden_background() -> Advice {
+    on_restriction(tr!("advice-background-forbidden"))
+}
+
+/// Explains a restriction with `headline`, unless it comes from a mistake in the settings file.
+fn on_restriction(headline: &str) -> Advice {
+    match &MachineSettings::current().file {
+        SettingsFile::Damaged { path, reason } => Advice::new(
+            tr!("advice-settings-damaged"),
+            tr!("advice-settings-damaged-remedy", path = path.display().to_string(), why = reason),
+        ),
+        SettingsFile::Missing | SettingsFile::InForce(_) | SettingsFile::Untrusted(_) => {
+            Advice::new(headline, tr!("advice-forbidden-remedy"))
+        }
+    }
+}
+
 /// Explains why there is no connection to the relay.
 pub fn on_relay_problem(problem: RelayProblem) -> Advice {
     let (headline, remedy) = match problem {
+        RelayProblem::Forbidden => return on_restriction(tr!("advice-relay-forbidden")),
         RelayProblem::Name => (tr!("advice-relay-name"), tr!("advice-relay-name-remedy")),
         RelayProblem::ProxyName => (tr!("advice-proxy-name"), tr!("advice-proxy-check")),
         RelayProblem::ProxyUnreachable => (tr!("advice-proxy-silent"), tr!("advice-proxy-check")),
@@ -342,7 +365,10 @@ pub fn on_relay_problem(problem: RelayProblem) -> Advice {
             (tr!("advice-relay-certificate"), tr!("advice-relay-certificate-remedy"))
         }
         RelayProblem::Token => (tr!("advice-relay-denied"), tr!("advice-relay-denied-remedy")),
-        RelayProblem::Version => (tr!("advice-relay-version"), tr!("advice-relay-version-remedy")),
+        RelayProblem::Version => {
+            let remedy = with_download_address(tr!("advice-relay-version-remedy"));
+            return Advice::new(tr!("advice-relay-version"), remedy);
+        }
     };
     Advice::new(headline, remedy)
 }

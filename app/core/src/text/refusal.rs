@@ -19,7 +19,7 @@ use muster_scoring::answer::{
 };
 
 use super::explain::{describe_flaw, describe_reject_reason};
-use crate::text::{advice, i18n::tr, labels};
+use crate::text::{advice, i18n::tr, labels, versions::with_download_address};
 
 /// Explains why an edit was refused. The sentence has no full stop.
 #[expect(clippy::too_many_lines, reason = "one arm for each refusal")]
@@ -64,8 +64,10 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::Undecided => tr!("removals-refusal-undecided"),
         Refusal::LateWorkWaits => tr!("removals-refusal-late-work"),
         Refusal::NoSuchSide => tr!("removals-refusal-no-side"),
-        Refusal::NeedsNewerMuster => tr!("versions-needs-newer"),
-        Refusal::UpdateToSign { by } => return tr!("versions-update-to-sign", name = by),
+        Refusal::NeedsNewerMuster => return with_download_address(tr!("versions-needs-newer")),
+        Refusal::UpdateToSign { by } => {
+            return with_download_address(&tr!("versions-update-to-sign", name = by));
+        }
         Refusal::PackNotHere => tr!("explain-refusal-pack-not-here"),
         Refusal::BadPack { problems, first } => return describe_invalid_pack(*problems, first),
         Refusal::OtherFramework => tr!("explain-refusal-other-framework"),

@@ -4,14 +4,23 @@ use std::collections::BTreeMap;
 
 use muster_base::version::OtherFormat;
 use muster_model::snapshot::{Review, Workspace};
+use muster_system::machine_settings::download_address;
 
 use super::{advice::Advice, i18n::tr, labels};
+
+/// Adds the [`download_address`], if there is one, to a `sentence` that asks for an update. A full stop stays at the end.
+pub fn with_download_address(sentence: &str) -> String {
+    let Some(url) = download_address() else { return sentence.to_owned() };
+    let text = sentence.trim_end_matches('.');
+    let end = if text == sentence { "" } else { "." };
+    format!("{text} ({}){end}", tr!("versions-download", url = url))
+}
 
 /// Refuses `what`, the subject of the sentence. The sentence has no full stop.
 pub(crate) fn describe_other_format(what: &str, format: OtherFormat) -> String {
     match format {
         OtherFormat::Older => tr!("versions-older", what = what),
-        OtherFormat::Newer => tr!("versions-newer", what = what),
+        OtherFormat::Newer => with_download_address(&tr!("versions-newer", what = what)),
     }
 }
 
@@ -27,11 +36,12 @@ pub fn describe_update(names: &[&str], format: OtherFormat) -> Advice {
     match format {
         OtherFormat::Older => Advice::new(
             tr!("versions-they-update", names = names, n = n),
-            tr!("versions-they-update-means"),
+            with_download_address(tr!("versions-they-update-means")),
         ),
-        OtherFormat::Newer => {
-            Advice::new(tr!("versions-you-update", names = names), tr!("versions-you-update-means"))
-        }
+        OtherFormat::Newer => Advice::new(
+            tr!("versions-you-update", names = names),
+            with_download_address(tr!("versions-you-update-means")),
+        ),
     }
 }
 
@@ -39,7 +49,7 @@ pub fn describe_update(names: &[&str], format: OtherFormat) -> Advice {
 pub fn describe_newer_review(workspace: &Workspace, review: &Review) -> Option<Advice> {
     workspace.check_readable(review.id).err()?;
     let headline = tr!("versions-review-newer", review = &review.title);
-    Some(Advice::new(headline, tr!("versions-review-newer-remedy")))
+    Some(Advice::new(headline, with_download_address(tr!("versions-review-newer-remedy"))))
 }
 
 /// Counts the unknown entries of each author, for `muster verify`. The sentences have no full stops.

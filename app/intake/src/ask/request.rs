@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, io, sync::Arc};
 use muster_base::{ids::NodeId, time::Date};
 use muster_core::{
     collect::{last_time::last_answers, participation::MissingRespondent},
-    text::{duration, i18n::tr, labels, promise},
+    text::{duration, i18n::tr, labels, promise, versions::with_download_address},
 };
 use muster_formats::answers::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{
@@ -107,7 +107,7 @@ impl RequestContext<'_> {
         let last = last_answers(self.workspace, self.review, member.id);
         let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
         if !member.guest {
-            paragraphs.push(tr!("ask-member").to_owned());
+            paragraphs.push(with_download_address(tr!("ask-member")));
             paragraphs.extend(has_last.then(|| tr!("ask-repeat-member").to_owned()));
             paragraphs.push(closing);
             return RequestText { subject, body: paragraphs.join("\n\n") + "\n" };

@@ -306,7 +306,7 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
     let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
     let is_open = review.state == ReviewState::Open;
     let (headline, sentence) = match &note {
-        Some(note) => (note.headline.clone(), note.sentence.clone()),
+        Some(note) => (note.headline.clone(), note.sentence_in_window()),
         None if is_open => {
             let sentence = page.why_not.as_deref().unwrap_or(tr!("answer-can-change"));
             (tr!("answer-collecting").to_owned(), sentence.to_owned())

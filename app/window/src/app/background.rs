@@ -3,7 +3,7 @@
 use std::io;
 
 use muster_base::time::Date;
-use muster_core::text::i18n::tr;
+use muster_core::{next_step::notification, text::i18n::tr};
 use muster_sync::format::direct_sync::Consent;
 use muster_system::background::{BackgroundState, BackgroundSync};
 
@@ -35,7 +35,9 @@ impl App {
         let Some(background) = &mut self.background else { return };
         if self.node_state.workspaces.values().any(|it| it.sync.can_be_served()) {
             background.renewed = Some(self.bridge.now().date());
-            let result = background.sync.renew(self.bridge.now()).map(|()| background.sync.state());
+            let sync = &background.sync;
+            let extended = notification::extend_duty(sync, &self.node_state);
+            let result = sync.renew(self.bridge.now()).and(extended).map(|()| sync.state());
             self.show_background(result, now);
         }
     }

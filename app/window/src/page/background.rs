@@ -1,7 +1,7 @@
 //! The tick with which the user agrees to background sync.
 
 use egui::Ui;
-use muster_core::text::i18n::tr;
+use muster_core::text::{advice, i18n::tr};
 use muster_sync::{format::direct_sync::Consent, store::KeyProtection};
 use muster_system::background::BackgroundState;
 
@@ -21,7 +21,7 @@ pub struct BackgroundTick {
 impl BackgroundTick {
     /// Draws the tick, if the data folder has background sync.
     pub fn ui(&mut self, ui: &mut Ui, state: BackgroundState) {
-        if state != BackgroundState::Unavailable {
+        if !matches!(state, BackgroundState::Unavailable | BackgroundState::Forbidden) {
             draw_tick(ui, self.is_ticked.get_or_insert(state != BackgroundState::Off));
         }
     }
@@ -47,6 +47,12 @@ fn draw_tick(ui: &mut Ui, is_ticked: &mut bool) {
 
 /// Draws the tick as a setting, which takes effect at once.
 pub fn draw_setting<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
+    if cx.state.background == BackgroundState::Forbidden {
+        let advice = advice::on_forbidden_background();
+        text::body(ui, &advice.headline);
+        text::small(ui, &advice.remedy);
+        return;
+    }
     let is_on = cx.state.background == BackgroundState::On;
     let mut tick = BackgroundTick { is_ticked: Some(is_on) };
     tick.ui(ui, cx.state.background);

@@ -23,12 +23,13 @@ pub fn title(mode: NetworkMode) -> &'static str {
 }
 
 impl DirectOptions {
-    /// Selects `current`, or the public relays if direct sync is off.
+    /// Selects `current`, or the suggested way if direct sync is off.
     pub fn new(current: Option<&DirectSync>) -> Self {
-        let mode = current.map(DirectSync::mode).filter(|it| *it != NetworkMode::Off);
-        let saved = current.and_then(DirectSync::own_relay).cloned();
+        let current = current.filter(|it| **it != DirectSync::Off).cloned();
+        let selected = current.unwrap_or_else(network_mode::suggested_sync);
+        let saved = selected.own_relay().cloned();
         let relay = RelayDraft::new(saved.as_ref());
-        Self { mode: mode.unwrap_or(NetworkMode::Public), saved, relay }
+        Self { mode: selected.mode(), saved, relay }
     }
 
     /// Returns the choice, or the reason why it is incomplete.

@@ -136,7 +136,8 @@ impl OpenWorkspace {
     }
 
     pub(super) fn join_status(&self, folders: &[FolderStatus]) -> Option<JoinStatus> {
-        let heading = &self.replica.pending_sitting()?.ticket.heading;
+        let sitting = self.replica.pending_sitting()?;
+        let heading = &sitting.ticket.heading;
         let stamp = self.request_stamp()?;
         let JoinProgress { listed, kept, refused, format, .. } = &self.join_progress;
         let is_too_old = self.disconnects.values().any(|it| *it == DisconnectReason::OtherVersion);
@@ -145,6 +146,7 @@ impl OpenWorkspace {
         let needs_words = heading.needs_words || heading.is_known && is_listed;
         Some(JoinStatus {
             inviter: printable(&heading.inviter),
+            since: sitting.began,
             other_format: if is_too_old {
                 Some(OtherFormat::Newer)
             } else {

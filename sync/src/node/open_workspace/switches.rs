@@ -106,7 +106,7 @@ impl OpenWorkspace {
         }
     }
 
-    fn direct_in_use(&self) -> Option<DirectSync> {
+    pub(super) fn direct_in_use(&self) -> Option<DirectSync> {
         let resolved = self.replica.direct_sync().map(|it| self.settings.resolve(it));
         resolved.or_else(|| self.settings.followed.clone())
     }
@@ -155,6 +155,9 @@ impl OpenWorkspace {
         &mut self,
         direct: DirectSync,
     ) -> Result<(), CommandError> {
+        if direct.operator().is_some_and(|it| net::is_forbidden(&it)) {
+            return Err(CommandError::Relay(net::RelayProblem::Forbidden));
+        }
         if self.replica.direct_sync().as_ref() != Some(&direct) {
             self.set_switch(SyncSwitch::Direct((&direct).into()))?;
         }

@@ -60,7 +60,7 @@ pub struct Sitting {
     /// It always has the parts of its pack, because an update may replace a shipped one.
     pub(in crate::replica) questionnaire: Option<Questionnaire>,
     pub(crate) request: JoinRequest,
-    began: Timestamp,
+    pub(crate) began: Timestamp,
     /// The latest one comes last.
     pub(in crate::replica) submissions: Vec<ReplyClaim>,
 }

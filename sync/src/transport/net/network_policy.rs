@@ -18,11 +18,11 @@ use iroh::{
 };
 use tokio::time::sleep;
 
-use super::{NetError, RECEIVE_WINDOW, protocol::Protocol};
+use super::{NetError, RECEIVE_WINDOW, protocol::Protocol, restriction};
 use crate::{
     format::{
         address::NetworkMode,
-        direct_sync::DirectSync,
+        direct_sync::{DirectSync, RelayOperator},
         relay::{Relay, RelayUrl},
     },
     transport::net::{Proxy, ProxyUrl},
@@ -106,6 +106,14 @@ impl NetworkPolicy {
         self.old.relays.iter().flat_map(permitted_relays).filter_map(with_token).collect()
     }
 
+    /// Returns whether the administrator allows none of the relays that the user has chosen.
+    pub(super) fn is_forbidden(&self) -> bool {
+        if self.mode == NetworkMode::Public {
+            return restriction::is_forbidden(&RelayOperator::Public);
+        }
+        self.own_relay().is_some_and(|it| !restriction::is_allowed(&it.url))
+    }
+
     /// Returns the proxy through which the relays are reached. An endpoint has one proxy for all of them.
     pub(super) fn proxy_in_use(&self) -> Option<Proxy> {
         Proxy::for_relay(self.allowed_relays().first()?, self.proxy.as_ref())
@@ -139,13 +147,15 @@ impl NetworkPolicy {
 ///
 /// **Invariant:** every relay that an endpoint or a trial uses, current or old, comes from here.
 fn permitted_relays(direct: &DirectSync) -> Vec<Relay> {
-    match direct {
+    let mut relays = match direct {
         DirectSync::PublicRelays if std::env::var_os("MUSTER_NO_PUBLIC_RELAYS").is_none() => {
             public_relays().into_iter().map(|url| Relay { url, token: None }).collect()
         }
         DirectSync::OwnRelay(relay) => vec![relay.clone()],
         DirectSync::PublicRelays | DirectSync::LocalNetwork | DirectSync::Off => Vec::new(),
-    }
+    };
+    relays.retain(|it| restriction::is_allowed(&it.url));
+    relays
 }
 
 /// Returns the public relays of iroh's makers, by name.

@@ -102,7 +102,8 @@ fn public_problem_of(err: &ConnectError, proxy: Option<&Proxy>) -> RelayProblem 
             RelayProblem::Connection
         }
         RelayProblem::NotARelay | RelayProblem::Token => RelayProblem::Version,
-        problem @ (RelayProblem::Name
+        problem @ (RelayProblem::Forbidden
+        | RelayProblem::Name
         | RelayProblem::ProxyName
         | RelayProblem::ProxyUnreachable
         | RelayProblem::ProxyLogin

@@ -3,7 +3,7 @@
 /// State of this device's connection to its relay.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum RelayStatus {
-    /// The mode uses no relay, or this process doesn't run the network.
+    /// The mode uses no relay, or this process neither runs the network nor has tried the relay.
     #[default]
     Unused,
     /// There is no connection yet, and no reason is known.
@@ -45,6 +45,8 @@ impl RelayStep {
 /// Reason why there is no connection to a relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RelayProblem {
+    /// This computer's administrator doesn't allow the relay, so no attempt is made.
+    Forbidden,
     /// No name server knows the relay, or none answers.
     Name,
     /// No name server knows the proxy, or none answers.
@@ -71,7 +73,7 @@ impl RelayProblem {
     /// Returns the step that failed. All earlier ones succeeded.
     pub fn step(self) -> RelayStep {
         match self {
-            Self::Name | Self::ProxyName => RelayStep::Name,
+            Self::Forbidden | Self::Name | Self::ProxyName => RelayStep::Name,
             Self::ProxyUnreachable | Self::ProxyLogin | Self::ProxyRefused => RelayStep::Proxy,
             Self::Connection | Self::NotARelay => RelayStep::Connection,
             Self::Certificate => RelayStep::Certificate,

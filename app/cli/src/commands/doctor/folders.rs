@@ -37,7 +37,10 @@ pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
                         good_finding("folder", text)
                             .with_remedy("If they have used Muster since, check your sync program")
                     }
-                    None => good_finding("folder", text),
+                    None => match folder::on_missing_downloads(status) {
+                        Some(advice) => bad_finding("folder", text).with_remedy(advice.remedy),
+                        None => good_finding("folder", text),
+                    },
                 });
             }
             if let Some(Advice { headline, remedy }) = explain_notice(workspace, status) {

@@ -1,21 +1,27 @@
 //! Trial of the relays that workspaces use: one finding for each step of the connection, up to the one that fails.
 
-use muster_core::text::{advice, labels};
-use muster_sync::{
-    node::state::NodeState,
-    transport::net::{self, NetworkPolicy, Proxy, RelayCheck, RelayStep},
-};
+use muster_core::text::{advice, i18n::tr, labels};
+use muster_sync::transport::net::{Proxy, RelayCheck, RelayProblem, RelayStep};
 
 use super::{HealthFinding, bad_finding, good_finding};
+use crate::session::CliSession;
 
 /// Tries the relay of each workspace whose mode has one. Nothing is sent for the others.
-pub(super) async fn check_relays(node_state: &NodeState) -> Vec<HealthFinding> {
+pub(super) async fn check_relays(session: &CliSession) -> Vec<HealthFinding> {
     let mut findings = Vec::new();
-    for synced in node_state.workspaces.values() {
-        let mode = synced.sync.mode;
-        let relay = synced.sync.relay.clone();
-        let policy = NetworkPolicy { relay, proxy: node_state.proxy.clone(), ..mode.into() };
-        let Some(check) = net::check_relay(&policy).await else { continue };
+    for synced in session.node_state().workspaces.values() {
+        if let Some(problem @ RelayProblem::Forbidden) = synced.sync.relay_status.problem() {
+            let text = format!(
+                "“{}”: {}",
+                synced.workspace.name,
+                advice::on_relay_problem(problem).headline
+            );
+            // The finding about the settings file has the details.
+            findings.push(good_finding("relay", text).with_remedy(tr!("advice-forbidden-remedy")));
+        }
+        let Ok(Some(check)) = session.node().check_relay(synced.workspace.id).await else {
+            continue;
+        };
         let route = match &check.proxy {
             None => "without a proxy".to_owned(),
             Some(Proxy { url, variable: None }) => format!("through the proxy {url}"),

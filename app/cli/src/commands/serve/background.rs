@@ -1,80 +1,146 @@
 //! `muster serve --background`: the process that the window and the login entry start.
+//!
+//! **Invariant:** it never gives up while it is on duty. After any fault it opens the data folder again.
 
-use std::{fs, time::Duration};
+mod notifier;
 
-use muster_sync::node::clock;
-use muster_system::background::{BackgroundSync, Duty};
-use tokio::time::sleep;
+use std::{fs, io, pin::pin, sync::Arc, time::Duration};
 
-use super::{TurnEnd, take_turns, wait_until_none};
+use muster_sync::node::{clock, state::NodeState};
+use muster_system::{
+    background::{BackgroundSync, Duty},
+    machine_settings::MachineSettings,
+};
+use tokio::time::{sleep, timeout};
+
+use self::notifier::Notifier;
+use super::{TurnEnd, TurnStart, take_turns};
 use crate::{
     arguments::global::GlobalOptions,
-    output::{CliOutput, failure::Failure},
+    output::{CliOutput, OutputFormat, failure::Failure},
     session::CliSession,
+    window::Window,
 };
 
-/// Time between two looks at the consent and at the program's file.
+/// Time between two looks at the consent, the settings file and the program's file.
 const DUTY_INTERVAL: Duration = Duration::from_secs(1);
-/// Time that an update gets to put the new program in place.
+/// Time that an update gets to put the new program or settings file in place.
 const UPDATE_TIME: Duration = Duration::from_secs(5);
-/// Wait before the second and last attempt at the keychain, which may start later than Muster.
-const KEYCHAIN_WAIT: Duration = Duration::from_mins(1);
+/// Wait after the first fault. It doubles with each further one, because a locked keychain asks the user each time.
+const FIRST_PAUSE: Duration = Duration::from_secs(10);
+const LONGEST_PAUSE: Duration = Duration::from_hours(1);
 
 pub(super) async fn run(
     globals: &GlobalOptions,
+    window: &dyn Window,
     signal: impl Future<Output = ()>,
-    out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let Some(background) = BackgroundSync::of_user(&globals.data_dir()?) else {
-        return Err(Failure::no_background());
-    };
+    let data_dir = globals.data_dir()?;
+    let background = BackgroundSync::of_user(&data_dir).ok_or_else(Failure::no_background)?;
     let modified = || fs::metadata(background.program()).and_then(|it| it.modified()).ok();
     let installed = modified();
-    let is_replaced = || modified() != installed;
+    // Only a new process follows a changed settings file.
+    let is_outdated =
+        || modified() != installed || MachineSettings::read() != *MachineSettings::current();
     if background.duty(clock::now()) == Duty::Serve {
         let Some(_only_process) = background.lock_process()? else { return Ok(()) };
         let end_of_duty = async {
-            while background.duty(clock::now()) == Duty::Serve && !is_replaced() {
+            while background.duty(clock::now()) == Duty::Serve && !is_outdated() {
                 sleep(DUTY_INTERVAL).await;
             }
         };
         let end = async {
             tokio::select! { () = signal => {}, () = end_of_duty => {} }
         };
-        let mut keychain_wait = Some(KEYCHAIN_WAIT);
-        let work = async |session: &CliSession, _: &mut CliOutput| {
-            serve(session, &background, keychain_wait.take()).await
-        };
-        take_turns(globals, end, out, work).await?;
+        let notifier = Notifier::new(&background, window);
+        let mut service = Service { background: &background, notifier, pause: FIRST_PAUSE };
+        service.run(globals, end).await;
     }
-    if is_replaced() {
+    if is_outdated() {
         sleep(UPDATE_TIME).await;
     }
     match background.duty(clock::now()) {
         Duty::Retire => background.retire()?,
         Duty::Serve if !background.program().exists() => background.retire()?,
-        Duty::Serve if is_replaced() => background.start_process()?,
+        Duty::Serve if is_outdated() => background.start_process()?,
         Duty::Serve | Duty::Yield => {}
     }
     Ok(())
 }
 
-/// Waits while the node syncs. Removes the login entry once there is nothing to sync.
-async fn serve(
+/// The state that outlasts a turn at the data folder.
+struct Service<'a> {
+    background: &'a BackgroundSync,
+    notifier: Notifier<'a>,
+    /// Wait after the next fault.
+    pause: Duration,
+}
+
+impl Service<'_> {
+    /// Takes turns until `end` completes, or there is nothing to sync.
+    async fn run(&mut self, globals: &GlobalOptions, end: impl Future<Output = ()>) {
+        // At login, standard error may be a file on the disk that is full.
+        let mut out =
+            CliOutput::with_streams(OutputFormat::Text, Box::new(io::sink()), Box::new(io::sink()));
+        let mut end = pin!(end);
+        loop {
+            let work = async |session: &CliSession, start: TurnStart, _: &mut CliOutput| {
+                self.serve(session, start).await
+            };
+            let Err(failure) = take_turns(globals, &mut end, &mut out, work).await else { return };
+            let err = failure.advice().map(|it| it.headline).unwrap_or_default();
+            tracing::warn!(err, "background sync is tried again");
+            tokio::select! { () = wait_and_double(&mut self.pause) => {}, () = &mut end => return }
+        }
+    }
+
+    /// Notifies the user while the node syncs.
+    async fn serve(&mut self, session: &CliSession, start: TurnStart) -> Result<TurnEnd, Failure> {
+        if start == TurnStart::AfterForeground {
+            self.notifier.skip_news(session);
+        }
+        let Self { background, notifier, pause } = self;
+        tokio::select! {
+            end = wait_for_end(session, background, pause) => end,
+            never = notifier.watch(session) => match never {},
+        }
+    }
+}
+
+/// Waits until the data folder has to be opened again, or has nothing to sync. Removes the login entry in that case.
+async fn wait_for_end(
     session: &CliSession,
     background: &BackgroundSync,
-    keychain_wait: Option<Duration>,
+    pause: &mut Duration,
 ) -> Result<TurnEnd, Failure> {
-    let needs_keychain = session.node_state().unopened.iter().any(|it| it.needs_keychain);
-    if needs_keychain && let Some(wait) = keychain_wait {
-        sleep(wait).await;
-        return Ok(TurnEnd::Paused);
-    }
-    let all: Vec<_> = session.node_state().workspaces.keys().copied().collect();
-    wait_until_none(session, &all).await;
-    // The keychain may open at the next login.
-    if !needs_keychain {
+    let mut node_state = session.node().watch_state();
+    let has_ended = |state: &Arc<NodeState>| {
+        has_fault(state) || state.workspaces.values().all(|it| !it.sync.can_be_served())
+    };
+    let is_idle = loop {
+        match timeout(LONGEST_PAUSE, node_state.wait_for(has_ended)).await {
+            Ok(Ok(state)) => break !has_fault(&state),
+            Ok(Err(_node_stopped)) => break false,
+            // The next fault has nothing to do with earlier ones.
+            Err(_elapsed) => *pause = FIRST_PAUSE,
+        }
+    };
+    if is_idle {
         background.retire()?;
+        return Ok(TurnEnd::Stopped);
     }
-    Ok(TurnEnd::Stopped)
+    // The other organisations go on syncing meanwhile.
+    wait_and_double(pause).await;
+    Ok(TurnEnd::Paused)
+}
+
+async fn wait_and_double(pause: &mut Duration) {
+    sleep(*pause).await;
+    *pause = pause.saturating_mul(2).min(LONGEST_PAUSE);
+}
+
+/// Returns whether a workspace can't be opened or written, for a reason that may pass. A passphrase is no such reason.
+fn has_fault(node_state: &NodeState) -> bool {
+    node_state.unopened.iter().any(|it| it.needs_keychain || it.locked.is_none())
+        || node_state.workspaces.values().any(|it| it.sync.read_only.is_some())
 }

@@ -8,7 +8,10 @@ use muster_sync::{
     format::address::NetworkMode,
     node::{
         command::CommandError,
-        state::{NodeState, SyncedWorkspace, delivery::DeliveryStage},
+        state::{
+            NodeState, Route, SyncedWorkspace,
+            delivery::{Delivery, DeliveryStage},
+        },
     },
 };
 use muster_system::local_time;
@@ -61,7 +64,7 @@ pub(crate) async fn fetch_changes(
     let synced = session.synced_workspace()?;
     let reason = match result {
         // The window or `serve` keeps the data current.
-        Err(CommandError::NetworkBusy) => return Ok(()),
+        Err(CommandError::NetworkBusy) => return check_route(session).await,
         Err(err) => format!("Can't sync: {err}"),
         Ok(summary) if !summary.idle => {
             return out.note("The sync isn't complete yet. `muster sync` finishes it.");
@@ -69,6 +72,7 @@ pub(crate) async fn fetch_changes(
         Ok(_) if is_connected(&synced) => return Ok(()),
         Ok(_) => explain_no_connection(&synced),
     };
+    check_route(session).await?;
     let has_folder = shared_folder(&synced.sync).is_some_and(|it| it.problem.is_none());
     // A removal and a request to join have their own sentences.
     if has_folder || synced.sync.joining.is_some() || synced.removal_reporter().is_some() {
@@ -79,6 +83,23 @@ pub(crate) async fn fetch_changes(
     let reason = end_sentence(&reason);
     let since = since.unwrap_or_default();
     out.note(format!("{reason}{since}"))
+}
+
+/// Finds out whether the relay works, if the status of the user's answers depends on that.
+async fn check_route(session: &CliSession) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let is_waiting =
+        |it: &Delivery| matches!(it.stage, DeliveryStage::Saved | DeliveryStage::WithColleague(_));
+    if synced.sync.route() != Route::Unknown || !synced.sync.deliveries.values().any(is_waiting) {
+        return Ok(());
+    }
+    // Without an address here, the window or `serve` runs the network.
+    if synced.sync.address.is_some() {
+        super::wait_for_relay(session, synced.workspace.id).await;
+    } else {
+        session.node().check_relay(synced.workspace.id).await?;
+    }
+    Ok(())
 }
 
 fn is_connected(synced: &SyncedWorkspace) -> bool {
@@ -157,5 +178,5 @@ pub(crate) async fn deliver_answers(
     if is_connected(&synced) {
         send_within(session, &synced, DELIVERY_TIME_LIMIT, out).await?;
     }
-    Ok(())
+    check_route(session).await
 }

@@ -1,7 +1,13 @@
 //! The question how to sync, which comes before the first invitation.
 
 use egui::Ui;
-use muster_core::{setup::folder, text::i18n::tr};
+use muster_core::{
+    setup::{
+        folder,
+        network_mode::{self, suggested_sync},
+    },
+    text::i18n::tr,
+};
 use muster_sync::{
     format::{address::NetworkMode, direct_sync::DirectSync},
     node::state::SyncedWorkspace,
@@ -45,7 +51,7 @@ impl WayQuestion {
         if self.is_direct_off {
             return Ok(DirectSync::Off);
         }
-        self.options.as_ref().map_or(Ok(DirectSync::PublicRelays), DirectOptions::parse)
+        self.options.as_ref().map_or_else(|| Ok(suggested_sync()), DirectOptions::parse)
     }
 }
 
@@ -118,13 +124,14 @@ fn draw_question(
 }
 
 fn draw_direct_switch(ui: &mut Ui, draft: &mut WayQuestion) {
-    let title =
-        direct_sync::title(draft.options.as_ref().map_or(NetworkMode::Public, |it| it.mode));
+    let title = direct_sync::title(
+        draft.options.as_ref().map_or_else(|| suggested_sync().mode(), |it| it.mode),
+    );
     let head = SwitchHead { icon: icon::GLOBE, title, is_on: !draft.is_direct_off, why_not: None };
     draft.is_direct_off ^= picker::switch_row(ui, &head, |ui| match &mut draft.options {
         Some(options) if head.is_on => options.ui(ui),
         Some(_) | None => {
-            text::muted(ui, tr!("state-direct-means"));
+            text::muted(ui, &network_mode::describe_suggested_sync());
             if head.is_on && Button::link(tr!("state-direct-options")).ui(ui).clicked() {
                 draft.options = Some(DirectOptions::new(None));
             }

@@ -1,0 +1,44 @@
+//! The login entry on Windows and macOS: the user's `Run` key, or a launch agent.
+
+use std::{io, path::Path};
+
+use auto_launch::{AutoLaunch, AutoLaunchBuilder, MacOSLaunchMode, WindowsEnableMode};
+
+use super::launcher::ARGUMENTS;
+
+#[derive(Debug)]
+pub(super) struct LoginEntry(AutoLaunch);
+
+impl LoginEntry {
+    pub(super) fn new(program: &Path) -> Option<Self> {
+        let path = if cfg!(windows) {
+            // The program itself would open a console.
+            let without_console = program.with_file_name("muster-launcher.exe");
+            let started = if without_console.exists() { &without_console } else { program };
+            // The library writes the path into a command line unchanged.
+            format!("\"{}\"", started.to_str()?)
+        } else {
+            program.to_str()?.to_owned()
+        };
+        let entry = AutoLaunchBuilder::new()
+            .set_app_name("Muster")
+            .set_app_path(&path)
+            .set_args(&ARGUMENTS)
+            .set_macos_launch_mode(MacOSLaunchMode::LaunchAgent)
+            .set_windows_enable_mode(WindowsEnableMode::CurrentUser)
+            .build();
+        entry.ok().map(Self)
+    }
+
+    pub(super) fn is_enabled(&self) -> bool {
+        self.0.is_enabled().unwrap_or(false)
+    }
+
+    pub(super) fn add(&self) -> io::Result<()> {
+        self.0.enable().map_err(io::Error::other)
+    }
+
+    pub(super) fn remove(&self) -> io::Result<()> {
+        self.0.disable().map_err(io::Error::other)
+    }
+}
