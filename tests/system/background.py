@@ -1,4 +1,5 @@
-"""Three cities through two reviews. No two windows are open together, and laptops restart through their login entries.
+"""Three cities through two reviews, and two laptops that are never awake together. No two windows are open together, and
+laptops restart through their login entries.
 
 The windows are operated by the names of their controls, as with a screen reader. tests/system/background runs this.
 """
@@ -179,7 +180,7 @@ def finish_review(answer, tier):
             sees("Signed on")
 
 
-def first_review():
+def invite():
     with ana.window():
         click("Assess with others", "Start review", "Add people")
         type_into("Paste names and addresses", "Ben <ben@example.com>\nCleo <cleo@example.com>")
@@ -196,6 +197,10 @@ def first_review():
             click(f"Write email: {name}")
             eventually("the email", (PLACE / f"{name}.eml").exists)
         click("Done")
+
+
+def first_review():
+    invite()
     for laptop, name in (ben, "Ben"), (cleo, "Cleo"):
         night()
         with laptop.window(PLACE / f"{name}.eml"):
@@ -263,6 +268,85 @@ def update_and_remove():
     eventually("nothing is left of a removed program", ana.has_nothing_left)
 
 
+def notifications():
+    """Returns the headlines that the notification service has shown, the oldest first."""
+    return re.findall(r"^\tsummary: '(.*)'$", (PLACE / "notifications").read_text(), re.M)
+
+
+def click_notification(laptop, headline, count):
+    """Waits for the notification, which has to be the `count`th of the story. Its click opens the window."""
+    eventually(headline, lambda: len(notifications()) >= count)
+    assert notifications()[count - 1:] == [headline], notifications()
+    picture(f"notification-{count}")
+    subprocess.run(["dunstctl", "action"], check=True)
+    xdotool("search", "--sync", "--onlyvisible", "--name", "^Muster$", "windowfocus", "--sync")
+
+
+def close_window(laptop):
+    xdotool("key", "ctrl+q")
+    eventually("the window closes", lambda: len(laptop.processes()) == 1)
+
+
+def route(laptop, action):
+    """Cuts the laptop off from the internet with "add", and reconnects it with "delete"."""
+    subprocess.run(["ip", "-n", f"{laptop.namespace}-router", "route", action, "blackhole", "203.0.113.0/29"], check=True)
+
+
+def says_everywhere(laptop, sentence):
+    """The terminal, `doctor` and the window give the same status."""
+    for command in "status", "doctor":
+        said = laptop.start([PROGRAM, command], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True).communicate()[0]
+        assert sentence in said, said
+    with laptop.window():
+        sees(sentence)
+
+
+def never_awake_together():
+    invite()
+    night()
+    with ben.window(PLACE / "Ben.eml"):
+        click("I am Ben")
+        answer_all(2)
+        click("Send my answers")
+        sees("You can close this window")
+    route(ben, "add")
+    says_everywhere(ben, "can't reach Ana from this network")
+    route(ben, "delete")
+    says_everywhere(ben, "will be delivered")
+    night(then=[ana])
+    night(then=[ben])
+    click_notification(ben, "Your answers haven't been delivered", 1)
+    picture("stuck")
+    before = set(PLACE.glob("*.eml"))
+    click("Email my answers to Ana", "Open the draft for Ana")
+    email = eventually("his email", lambda: set(PLACE.glob("*.eml")) - before).pop()
+    click("I have sent this email")
+    sees("Emailed to Ana")
+    close_window(ben)
+    night()
+    with ana.window(email):
+        sees("Their answers have arrived and count")
+    with cleo.window(PLACE / "Cleo.eml"):
+        click("I am Cleo")
+        answer_all(2)
+        click("Send my answers")
+        sees("Ana has your answers")
+    click_notification(ana, "Everyone has answered", 2)
+    click("Start answering")
+    answer_all(2)
+    click("Finish", "End collecting")
+    sees("Done: 3 of 3.")
+    click("End now", "Finish review", "Sign and finish")
+    close_window(ana)
+    night(then=team)
+    ana.read("review", "open", "Second review")
+    eventually("both are told of their questions", lambda: len(notifications()) >= 4)
+    night(then=team)
+    # Longer than a notification waits for sync.
+    time.sleep(40)
+    assert notifications()[2:] == ["A review has questions for you"] * 2, notifications()
+
+
 subprocess.Popen(["/usr/libexec/at-spi-bus-launcher", "--launch-immediately", "--a11y=1", "--screen-reader=1"], **QUIET)
 subprocess.run(["gdbus", "wait", "--session", "--timeout", "60", "org.a11y.Bus"], check=True)
 import pyatspi  # It connects to the bus.
@@ -274,16 +358,24 @@ email_app.write_text(f'#!/bin/sh\ncp "$1" "{PLACE}"\n')
 email_app.chmod(0o755)
 ana, ben, cleo = team = [Laptop(it) for it in ("ana", "ben", "cleo")]
 
-say("the first review")
-first_review()
-say("a month later, nothing is left")
-night(31, then=team)
-eventually("no process and no login entry", lambda: all(it.has_nothing_left() for it in team))
-say("the second review")
-night(155, then=team)
-second_review()
-say("fifty windows, with kills")
-open_and_close(50)
-say("an update, turning it off, and removing the program")
-update_and_remove()
+if sys.argv[4] == "notifications":
+    with open(PLACE / "notifications", "w") as log:
+        service = subprocess.Popen(["dunst", "-print"], stdout=log, stderr=subprocess.DEVNULL)
+    subprocess.run(["gdbus", "wait", "--session", "--timeout", "60", "org.freedesktop.Notifications"], check=True)
+    say("two laptops that are never awake together")
+    never_awake_together()
+    service.kill()
+else:
+    say("the first review")
+    first_review()
+    say("a month later, nothing is left")
+    night(31, then=team)
+    eventually("no process and no login entry", lambda: all(it.has_nothing_left() for it in team))
+    say("the second review")
+    night(155, then=team)
+    second_review()
+    say("fifty windows, with kills")
+    open_and_close(50)
+    say("an update, turning it off, and removing the program")
+    update_and_remove()
 say("passed")
