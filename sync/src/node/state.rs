@@ -327,11 +327,12 @@ impl SyncState {
         }
         match self.relay_status {
             RelayStatus::Failed(_) => Route::Missing,
-            RelayStatus::Connected => Route::Working,
             RelayStatus::Unused | RelayStatus::Connecting if self.mode.uses_relay() => {
                 Route::Unknown
             }
-            RelayStatus::Unused | RelayStatus::Connecting => Route::Working,
+            RelayStatus::Unused | RelayStatus::Connecting | RelayStatus::Connected => {
+                Route::Working
+            }
         }
     }
 

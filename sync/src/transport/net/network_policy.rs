@@ -375,7 +375,7 @@ mod tests {
             ..NetworkMode::Relay.into()
         };
         let texts =
-            |urls: Vec<iroh::RelayUrl>| Vec::from_iter(urls.iter().map(ToString::to_string));
+            |urls: Vec<iroh::RelayUrl>| urls.iter().map(ToString::to_string).collect::<Vec<_>>();
         assert_eq!(texts(policy.old_relay_urls()), ["https://old.invalid/?token=a%26b"]);
         let homes = policy.relay_mode().unwrap().relay_map().urls();
         assert_eq!(texts(homes), ["https://new.invalid/"]);
