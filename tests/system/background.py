@@ -61,7 +61,7 @@ def sees(text):
 
 
 def xdotool(*arguments):
-    subprocess.run(["xdotool", *arguments], check=True)
+    subprocess.run(["xdotool", *arguments], check=True, timeout=180)
 
 
 def click(*names):
@@ -126,9 +126,11 @@ class Laptop:
         return [int(it) for it in subprocess.check_output(["ip", "netns", "pids", self.namespace]).split()]
 
     def cut_power(self):
-        for pid in self.processes():
-            with suppress(ProcessLookupError):
-                os.kill(pid, signal.SIGKILL)
+        # A process may start another before it is killed.
+        while pids := self.processes():
+            for pid in pids:
+                with suppress(ProcessLookupError):
+                    os.kill(pid, signal.SIGKILL)
 
     def log_in(self):
         if self.login_entry.exists():
@@ -151,7 +153,6 @@ def night(days=1, then=()):
     global day
     for laptop in team:
         laptop.cut_power()
-        eventually("the laptop is off", lambda: not laptop.processes())
     day += days
     for laptop in then:
         laptop.log_in()
@@ -279,6 +280,7 @@ def click_notification(laptop, headline, count):
     assert notifications()[count - 1:] == [headline], notifications()
     picture(f"notification-{count}")
     subprocess.run(["dunstctl", "action"], check=True)
+    subprocess.run(["dunstctl", "close-all"], check=True)
     xdotool("search", "--sync", "--onlyvisible", "--name", "^Muster$", "windowfocus", "--sync")
 
 
