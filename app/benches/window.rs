@@ -66,6 +66,8 @@ fn main() {
     if !std::env::args().any(|it| it == "--bench") {
         return;
     }
+    // A frame with many colleagues should cost what it does with two.
+    measure(ReviewSize { people: 2, ..report_bench::SIZES[0] });
     for size in report_bench::SIZES {
         measure(size);
     }

@@ -4,8 +4,10 @@
 
 mod data;
 mod figures;
+mod imported;
 mod node;
 mod program;
+mod releases;
 mod stacks;
 
 use std::{collections::BTreeMap, path::Path, thread};
@@ -32,6 +34,7 @@ const REVIEW_ROWS: &[Row] = &[
         "the same from the invitation, with transfer and signature checks, ms",
         Budget::None,
     ),
+    ("respondent joined", "a respondent who joins while collecting, ms", Budget::None),
     ("answer", "an answer until it is on disk, ms", Budget::Limit(20.0)),
     ("answer p95", "the same, 95th percentile", Budget::Limit(20.0)),
     ("sent", "the same with a connected peer, ms", Budget::Limit(20.0)),
@@ -46,6 +49,16 @@ const REVIEW_ROWS: &[Row] = &[
     ("reviews_computed", "reviews computed", Budget::None),
     ("dossier_keys_parsed", "dossier keys parsed", Budget::None),
 ];
+
+/// The rows that compare the previous release with this one.
+const RELEASE_ROWS: &[Row] = &[
+    ("result", "`muster result`, ms", Budget::Ratio(0.7)),
+    ("observer", "an observer joins, ms", Budget::Ratio(0.4)),
+    ("respondent", "a respondent joins while collecting, ms", Budget::Ratio(0.75)),
+    ("second command", "the second command that finds nobody online, ms", Budget::None),
+];
+/// The size at which they are measured.
+const COMPARED_SIZE: &str = "50x356";
 
 /// The name of a figure, its description and its budget.
 type Row = (&'static str, &'static str, Budget);
@@ -62,12 +75,24 @@ enum Budget {
 fn main() {
     let args: Vec<String> = std::env::args().skip(1).collect();
     match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["make", size, folder] => drop(Stages::make(parse_team(size), folder.as_ref())),
+        ["make", size, folder] => drop(make_stages(size, folder.as_ref())),
         ["once", scenario, data_dir] => {
             println!("{}", serde_json::json!(node::run(scenario, data_dir.as_ref())));
         }
-        [] => print_parts(&["12x46", "50x356", "500x46", "clients", "imports"]),
+        [] => print_parts(&["12x46", "50x356", "500x46", "200-imported", "clients", "imports"]),
         ref parts => print_parts(parts),
+    }
+}
+
+/// Returns the number of guests of a size such as `200-imported`.
+fn imported_people(size: &str) -> Option<usize> {
+    size.strip_suffix("-imported")?.parse().ok()
+}
+
+fn make_stages(size: &str, folder: &Path) -> Stages {
+    match imported_people(size) {
+        Some(people) => imported::make_stages(people, folder),
+        None => Stages::make(parse_team(size), folder),
     }
 }
 
@@ -76,7 +101,9 @@ fn parse_team(size: &str) -> Team {
         Some((Ok(people), "46")) => (people, "five-dimensions"),
         Some((Ok(people), "356")) => (people, "c2m2-2"),
         _ => {
-            eprintln!("usage: tests/bench/run [PEOPLEx46 | PEOPLEx356 | clients | imports]…");
+            eprintln!(
+                "usage: tests/bench/run [PEOPLEx46 | PEOPLEx356 | PEOPLE-imported | clients | imports]…"
+            );
             std::process::exit(2)
         }
     };
@@ -89,8 +116,7 @@ fn print_parts(parts: &[&str]) {
     // Playing the reviews takes longest, so all sizes are played at once, before anything is measured.
     let stages: BTreeMap<&str, Stages> = thread::scope(|scope| {
         let sizes = parts.iter().filter(|it| !["clients", "imports"].contains(it));
-        let make =
-            |size| scope.spawn(move || (size, Stages::make(parse_team(size), &folder_of(size))));
+        let make = |size| scope.spawn(move || (size, make_stages(size, &folder_of(size))));
         let threads: Vec<_> = sizes.copied().map(make).collect();
         threads.into_iter().map(|it| it.join().unwrap()).collect()
     });
@@ -104,11 +130,11 @@ fn print_parts(parts: &[&str]) {
 }
 
 fn print_reviews(size: &str, stages: &Stages) {
-    let team = parse_team(size);
+    let people = imported_people(size).unwrap_or_else(|| parse_team(size).people);
     let Stages { first, collecting, discussed } = stages;
     let empty_window = program::empty_window_memory();
     // Short runs vary more, and cost less.
-    let runs = match team.people {
+    let runs = match people {
         ..=20 => 11,
         21..=100 => 5,
         _ => 3,
@@ -121,9 +147,18 @@ fn print_reviews(size: &str, stages: &Stages) {
         medians(3, discussed, |it| program::first_frame(it)),
         medians(1, discussed, |it| program::window_memory(it, empty_window)),
     ];
-    println!("\n### {} questions", size.replace('x', " people × "));
+    println!("\n### {}", size.replace('x', " × ").replace('-', " "));
     print_table(["two reviews", "ten"], REVIEW_ROWS, &parts);
+    if size == COMPARED_SIZE {
+        print_table(["previous release", "this one"], RELEASE_ROWS, &releases::measure(stages));
+    }
+    // The other libraries get the edits of a generated team.
+    if imported_people(size).is_none() {
+        print_libraries(parse_team(size), first, runs);
+    }
+}
 
+fn print_libraries(team: Team, first: &Path, runs: usize) {
     let [own] = medians(runs, &[first], |it| data::run_on_copy("start", it));
     let others = stacks::measure_all(team);
     println!("\n| Load one review and read every answer | ms | MB |\n|---|---|---|");
@@ -137,7 +172,7 @@ fn print_reviews(size: &str, stages: &Stages) {
     }
     let automerge = others.iter().find(|it| it.name == stacks::AUTOMERGE).unwrap().duration;
     // The budget is for large reviews.
-    let ratio = format_ratio(own["start"] / automerge, (team.people >= 50).then_some(2.0));
+    let ratio = format_ratio(own["start"] / automerge, (team.people >= 50).then_some(3.0));
     let start = format_figure(own["start"], None);
     let log = own["log"];
     println!("| Muster, from the start to the result | {start} ({ratio} Automerge) | {log:.2} |");

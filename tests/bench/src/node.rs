@@ -9,7 +9,7 @@ use muster_base::{
 use muster_model::{
     content::edit::Edit,
     control::op::Role,
-    intent::{Changeset, Changeset, Intent, IntentContext},
+    intent::{Changeset, Intent, IntentContext},
     people::InvitationTerms,
     snapshot::Workspace,
 };
@@ -65,7 +65,10 @@ async fn run_with_newcomer(scenario: &str, data_dir: &Path) -> Figures {
     let (newcomer, start) = facilitator.invite(folder.path()).await;
     let mut found = if scenario == "send" {
         newcomer.wait_until_synced().await;
-        newcomer.send_to(&facilitator).await
+        let joined = millis_since(start);
+        let mut found = newcomer.send_to(&facilitator).await;
+        found.insert("respondent joined".to_owned(), joined);
+        found
     } else {
         let id = facilitator.review;
         let shown = facilitator.snapshot();
@@ -191,7 +194,7 @@ impl Device {
             dimensions: self.framework.dimensions().iter().map(|it| it.id.clone()).collect(),
             expires: clock::now().plus_millis(3_600_000),
             name: "Newcomer".to_owned(),
-implied: Changeset::default(),
+            implied: Changeset::default(),
         };
         let ticket = self.node.make_ticket(self.workspace, invitation).await.unwrap();
         let node = start_node(data_dir, NetworkMode::Loopback).await;

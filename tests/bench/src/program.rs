@@ -13,19 +13,45 @@ use crate::{
     figures::{Figures, figures, millis_since, peak_memory},
 };
 
-/// Returns the program, without a network and without access to the user's keychain.
-fn program(data_dir: &Path) -> Command {
-    let mut command = Command::new(
-        std::env::var_os("MUSTER_PROGRAM").expect("tests/bench/run names the program"),
-    );
-    command.arg("--offline").arg("--data-dir").arg(data_dir);
-    command.env("DBUS_SESSION_BUS_ADDRESS", "unix:path=/dev/null").env_remove("WAYLAND_DISPLAY");
-    command
+/// A built program. It runs without access to the user's keychain.
+#[derive(Clone, Copy)]
+pub enum Release {
+    Previous,
+    Current,
+}
+
+impl Release {
+    pub fn offline(self, data_dir: &Path) -> Command {
+        let mut command = self.command(data_dir);
+        command.arg("--offline");
+        command
+    }
+
+    /// Returns it with a network that stays on this machine.
+    pub fn online(self, data_dir: &Path) -> Command {
+        let mut command = self.command(data_dir);
+        command.args(["--bind", "127.0.0.1"]).env("MUSTER_NO_PUBLIC_RELAYS", "1");
+        command
+    }
+
+    fn command(self, data_dir: &Path) -> Command {
+        let variable = match self {
+            Self::Previous => "MUSTER_PREVIOUS",
+            Self::Current => "MUSTER_PROGRAM",
+        };
+        let path = std::env::var_os(variable).expect("tests/bench/run names the programs");
+        let mut command = Command::new(path);
+        command.arg("--data-dir").arg(data_dir);
+        command
+            .env("DBUS_SESSION_BUS_ADDRESS", "unix:path=/dev/null")
+            .env_remove("WAYLAND_DISPLAY");
+        command
+    }
 }
 
 pub fn command(data_dir: &Path, args: &[&str]) -> Figures {
     let start = Instant::now();
-    output_of(program(data_dir).args(args));
+    output_of(Release::Current.offline(data_dir).args(args));
     figures([("command", millis_since(start))])
 }
 
@@ -68,7 +94,7 @@ struct Window {
 
 impl Window {
     fn open(data_dir: &Path) -> Self {
-        let mut command = program(data_dir);
+        let mut command = Release::Current.offline(data_dir);
         command.arg("--verbose").env("MUSTER_COUNT_FRAMES", "1").stderr(Stdio::piped());
         let mut process = command.spawn().unwrap();
         let output = BufReader::new(process.stderr.take().unwrap());
