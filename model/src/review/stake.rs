@@ -129,11 +129,13 @@ impl Review {
     fn further_stake(&self, answers: &Disagreement) -> Option<Stake> {
         let is_wide =
             answers.range.as_ref().is_some_and(|(low, high)| high - low >= Exact::whole(WIDE_GAP));
+        // Two people at 2 and 4 would meet an expected 3 that neither of them sees.
+        let is_rated_between = answers.splits_goal.is_some() && answers.is_median_unchosen();
         if self.contradicts_earlier_check(&answers.question) {
             Some(Stake::EarlierCheck)
         } else if self.contradicts_earlier_agreement(&answers.question) {
             Some(Stake::EarlierAgreement)
-        } else if is_wide && !answers.has_consensus() {
+        } else if (is_wide || is_rated_between) && !answers.has_consensus() {
             Some(Stake::WideGap)
         } else {
             None
@@ -229,6 +231,22 @@ mod tests {
         assert_eq!(stake("five-dimensions", |it| it.essential, &[2, 4]), None);
         assert_eq!(stake("five-dimensions", |it| !it.essential, &[0, 4]), None);
         assert_eq!(stake("nis2", |it| !it.essential, &[0, 4, 4]), Some(Stake::Score));
+    }
+
+    #[test]
+    fn two_people_on_both_sides_of_the_expected_level_are_not_averaged_in_silence() {
+        let framework = shipped_framework("five-dimensions").unwrap();
+        let mut questions = framework.questions().into_iter();
+        let split = questions.rfind(|it| it.scale.is_some() && !it.essential).unwrap();
+        let stake_with = |positions: [usize; 2]| {
+            let choose = |it: &Node| if it.id == split.id { positions.to_vec() } else { vec![0] };
+            let inputs = answer(&framework, choose);
+            let all = find_disagreements(&framework, &inputs);
+            let answers = all.iter().find(|it| it.question == split.id).unwrap();
+            first_review(&framework, &inputs).further_stake(answers)
+        };
+        assert_eq!([[0, 2], [1, 3]].map(stake_with), [Some(Stake::WideGap); 2]);
+        assert_eq!([[1, 2], [2, 4]].map(stake_with), [None; 2]);
     }
 
     #[test]

@@ -66,6 +66,11 @@ impl Disagreement {
         self.range.as_ref().is_some_and(|(low, high)| low != high)
     }
 
+    /// Returns whether two people answered, so far apart that their median is a level which neither chose.
+    pub fn is_median_unchosen(&self) -> bool {
+        self.n == 2 && self.range.as_ref().is_some_and(|(low, high)| high - low >= Exact::whole(2))
+    }
+
     /// Returns whether at least five in six respondents chose the same level.
     pub fn has_consensus(&self) -> bool {
         let votes = |level: &OptionId| self.choices.iter().filter(|it| it.option == *level).count();
