@@ -316,8 +316,8 @@ benchmarks:
     date: "2026-05"
   - node: staffing.preparing-share
     text:
-      en: "Optimized organisations are nearly twice as likely as Early-Stage ones to spend most of their time preparing"
-      de: "Organisationen der Stufe Optimiert verwenden fast doppelt so häufig wie solche der Frühphase die meiste Zeit auf Vorbereitung"
+      en: "How often Optimized organisations spend most of their time preparing, compared with Early-Stage ones (rounded up)"
+      de: "Wie häufig Organisationen der Stufe Optimiert die meiste Zeit auf Vorbereitung verwenden, verglichen mit solchen der Frühphase (aufgerundet)"
     figure: "2"
     unit: ×
     source: "AlertMedia, Security Maturity Benchmark Report"

@@ -67,7 +67,6 @@ reports-expected-by-default = Der erwartete Reifegrad ist die Vorgabe von Muster
 reports-expected-by-target = Der erwartete Reifegrad ist das gesetzte Ziel, sonst die Vorgabe von Muster für dieses Rahmenwerk. Bei einem Kernthema liegt er nie unter dieser Vorgabe. Das Ziel einer Dimension ist ihr Wert, wenn alle Ziele erreicht sind; Fragen ohne Ziel zählen mit ihrer jetzigen Bewertung.
 reports-earlier-imported = Das frühere Ergebnis, { $review }, wurde aus einer Tabelle importiert.
 reports-earlier-groups = Das frühere Ergebnis, { $review }, wurde aus einer Tabelle importiert, die ganze Gruppen von Fragen bewertet. Ein Unterschied kann allein an der Methode liegen.
-reports-rating-decided = Vereinbarte Antwort
 reports-rating-judged = Einschätzung der Leitung
 reports-rating-split = Antworten mindestens zwei Reifegrade auseinander
 reports-method = Alle Zahlen werden nach den Regeln des Rahmenwerks exakt aus dem maßgeblichen Wert jeder Frage berechnet. Punktwerte sind abgerundet, sofern das Rahmenwerk nichts anderes vorgibt. Der Fingerabdruck bezeichnet das Ergebnis in Muster. Er belegt nicht, dass diese Datei unverändert ist.

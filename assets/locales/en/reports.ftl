@@ -67,7 +67,6 @@ reports-expected-by-default = The expected level is Muster's default for this fr
 reports-expected-by-target = The expected level is the target set for this review, or else Muster's default for this framework. For an essential, it is never below that default. A dimension's target is its score once all targets are met; questions without one count as they are rated now.
 reports-earlier-imported = The earlier review, { $review }, was imported from a table.
 reports-earlier-groups = The earlier review, { $review }, was imported from a table that scores whole groups of questions. A difference may come from the method alone.
-reports-rating-decided = Agreed answer
 reports-rating-judged = The lead's judgement
 reports-rating-split = Answers two levels or more apart
 reports-method = Figures are computed exactly, by the framework's rules, from the value that counts for each question. Scores are shown rounded down, unless the framework has its own rule. The fingerprint identifies the result in Muster. It doesn't prove that this file is unchanged.

@@ -22,9 +22,9 @@ pub struct BarrierText {
     /// The questions that show it, each with its level.
     pub text: String,
     pub remedy: String,
-    /// All questions that could show it.
+    /// The most important of its questions, from which the remedy comes.
     #[serde(skip)]
-    pub questions: Vec<NodeId>,
+    pub question: Option<NodeId>,
 }
 
 /// The answers to an open question.
@@ -74,7 +74,11 @@ pub(super) fn applying_barriers(
             title: localized(&it.title),
             text: low_subjects(it),
             remedy: barrier_remedy(now.framework, it, ranked),
-            questions: it.questions.clone(),
+            question: ranked
+                .iter()
+                .map(|it| &it.question.id)
+                .find(|id| it.questions.contains(id))
+                .cloned(),
         })
         .collect()
 }

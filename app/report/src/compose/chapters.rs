@@ -67,7 +67,7 @@ fn compose_chapter(
             blocks.extend([Block::Text(lead), Block::List(featured.quotations.clone())]);
         }
     }
-    for barrier in brief.barriers.iter().filter(|it| it.questions.first().is_some_and(contains)) {
+    for barrier in brief.barriers.iter().filter(|it| it.question.as_ref().is_some_and(contains)) {
         let lead = tr!("reports-barrier", title = &barrier.title);
         blocks.push(Block::Callout([lead, barrier.remedy.clone()]));
     }

@@ -36,7 +36,7 @@ pub(crate) struct CountedValue {
     pub position: Option<ScalePosition>,
     /// A facilitator's words, or an imported table's, for a Statement of Applicability; empty in other frameworks.
     pub justification: String,
-    /// Note on a rating that was decided, or whose answers are far apart; else empty.
+    /// Note on a rating that is the lead's judgement, or whose answers are far apart; else empty.
     pub remark: &'static str,
 }
 
@@ -138,7 +138,7 @@ fn without_level(
     }
 }
 
-/// Says that a rating was decided or hides a split. It names no levels, which in a small group are single answers.
+/// Says that a rating is the lead's judgement or hides a split. It names no levels, which in a small group are single answers.
 fn rating_remark(
     source: ReportSource<'_>,
     question: &NodeId,
@@ -155,11 +155,8 @@ fn rating_remark(
     // From six answers on, the quartiles ignore the lowest and the highest. So the mark never points at a lone critic.
     let iqr = spread.filter(|it| it.n >= 6).and_then(|it| it.iqr.as_ref());
     let is_split = iqr.is_some_and(|it| *it >= Exact::whole(2));
-    match (is_split, outcome.how.is_agreed()) {
-        (true, false) => tr!("reports-rating-split"),
-        (_, true) => tr!("reports-rating-decided"),
-        (false, false) => "",
-    }
+    // An agreement is the team's answer, and needs no remark.
+    if is_split && !outcome.how.is_agreed() { tr!("reports-rating-split") } else { "" }
 }
 
 /// Returns the score and target that an imported file has for `node`.

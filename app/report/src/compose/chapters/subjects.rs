@@ -145,7 +145,9 @@ impl Subject<'_> {
                 .with(LineStyle::Plain, text)
                 .with(LineStyle::Muted, check.evidence.join("; "));
         }
-        let figure = self.rating.map(|it| cite_figure(&it.figures));
+        // Without a rating, a published figure would pass for the assessment.
+        let rated = self.rating.filter(|_| value.position.is_some());
+        let figure = rated.map(|it| cite_figure(&it.figures));
         let reasons = reasons
             .with(LineStyle::Advice, self.describe_next_step().unwrap_or_default())
             .with(LineStyle::Muted, figure.unwrap_or_default());
