@@ -176,7 +176,8 @@ pub fn ui(
     if let Some(action) = chosen {
         action::perform(ui.ctx(), cx, action);
     }
-    if page.takes_replies {
+    // In a finished review, the page of replies says why a late one can't be recorded.
+    if cx.why_not(Permission::ImportReplies).is_none() {
         ask::receive_pasted(ui.ctx(), cx);
     }
     ending::ui(ui, cx, &page);

@@ -7,7 +7,10 @@ use muster_model::{
     content::free_text::{LineTopic, UnclearLine},
     snapshot::{Review, Workspace},
 };
-use muster_scoring::answer::AnswerRoute;
+use muster_scoring::{
+    answer::{AnswerRoute, AnswerValue},
+    framework::OpenAnswerKind,
+};
 use muster_system::local_time;
 
 use super::{ReceivedAnswer, ReceivedResponse, ResponseContext};
@@ -21,7 +24,12 @@ pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedRe
     for line in waiting_lines(workspace, review) {
         let LineTopic::Question(question, route) = &line.topic else { continue };
         let mut answer = ReceivedAnswer::unclear(question.clone(), &line.text);
-        answer.entry.note = Some(line.text.clone());
+        let node = workspace.framework_of(review).and_then(|it| it.node(question));
+        if node.is_some_and(|it| it.answer == Some(OpenAnswerKind::Text)) {
+            answer.entry.value = Some(AnswerValue::Text(line.text.clone()));
+        } else {
+            answer.entry.note = Some(line.text.clone());
+        }
         let reply = empty_reply(line, *route);
         match replies
             .iter_mut()
