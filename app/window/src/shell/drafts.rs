@@ -1,8 +1,9 @@
 //! The state of all pages, and its exchange when another workspace is shown.
 
-use std::mem::swap;
+use std::{collections::BTreeMap, mem::swap};
 
-use muster_core::navigation::guide::Guide;
+use muster_base::ids::ReviewId;
+use muster_core::navigation::{guide::Guide, screen::Screen};
 use muster_sync::{
     node::command::{NewRecoveryCode, SyncSummary},
     replica::VerifyReport,
@@ -11,10 +12,13 @@ use muster_sync::{
 use super::{continuation, correct, details, erasures};
 use crate::{
     answer, collect, discuss, home, intake,
-    page::{PageContext, recovery_code},
+    page::{PageContext, memo::PageMemo, recovery_code},
     plan, result, setup,
     task::Task,
 };
+
+/// Keyed by the review and the quarter of an hour.
+type BadgeMemo = PageMemo<(Option<ReviewId>, u64), Option<String>>;
 
 /// The state that the pages and the shell keep between frames, such as unsaved input.
 #[derive(Debug, Default)]
@@ -46,6 +50,8 @@ pub struct PageDrafts {
     pub verification: Task<VerifyReport>,
     /// In the details panel beside a page.
     pub details: details::DetailsDraft,
+    /// The texts beside the entries of the sidebar.
+    pub badges: BTreeMap<Screen, BadgeMemo>,
 }
 
 impl PageDrafts {

@@ -1,5 +1,7 @@
 //! The sidebar: the menus of workspace and review, the pages that the user is offered, the status and the tools.
 
+use std::sync::Arc;
+
 use egui::{Frame, Panel, ScrollArea, TextStyle, Ui};
 use muster_core::{
     brief::settled_tier,
@@ -16,7 +18,7 @@ use muster_system::local_time;
 use super::{drafts::ShellContext, status};
 use crate::{
     command::{Effect, WindowCommand},
-    page::menus,
+    page::{menus, next_step::quarter_hour},
     theme::{self, icon},
     widgets::{Button, layout, sidebar_item},
 };
@@ -107,11 +109,11 @@ fn draw_item(
     width: SidebarWidth,
 ) {
     let command = WindowCommand::Go(screen);
-    let badge = badge(screen, cx);
+    let badge = cached_badge(screen, cx);
     let item = sidebar_item::SidebarItem {
         icon: command.label().icon,
         label,
-        badge: &badge.unwrap_or_default(),
+        badge: badge.as_deref().unwrap_or_default(),
         keys: &command.label().shortcut(),
         is_selected: screen == cx.state.screen,
         why_not: command.why_not(cx.state, cx.node_state),
@@ -123,6 +125,19 @@ fn draw_item(
         }
         cx.effects.push(Effect::Run(command));
     }
+}
+
+/// Returns the [`badge`] of `screen`. It is computed once for each snapshot, since some walk through all answers.
+fn cached_badge(screen: Screen, cx: &mut ShellContext<'_>) -> Arc<Option<String>> {
+    // Home counts the dates of all workspaces.
+    let Some(synced) = cx.synced_workspace().filter(|_| screen != Screen::Home) else {
+        return Arc::new(badge(screen, cx));
+    };
+    let key = (cx.review().map(|it| it.id), quarter_hour(cx));
+    let mut memo = cx.drafts.badges.remove(&screen).unwrap_or_default();
+    let badge = memo.get_or_compute(synced, key, || badge(screen, cx));
+    cx.drafts.badges.insert(screen, memo);
+    badge
 }
 
 /// Returns the state of the step that `screen` is about, in a few words.
