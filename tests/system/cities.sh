@@ -37,8 +37,9 @@ start() {
   running[$1]=$!
 }
 stop() { local it; for it; do kill "${running[$it]}"; wait "${running[$it]}" || true; unset "running[$it]"; done; }
+# After a failed search, commands don't search again for two minutes.
 eventually() {
-  local deadline=$((SECONDS + 90))
+  local deadline=$((SECONDS + 210))
   until "$@"; do
     [ $SECONDS -lt $deadline ] || fail "this never became true: $*"
     sleep 0.5

@@ -39,7 +39,7 @@ use crate::{
     arguments::global::NetworkNeed,
     output::{CliOutput, failure::Failure},
     session::CliSession,
-    shared::next_step::LastStep,
+    shared::{network::automatic::Search, next_step::LastStep},
 };
 
 /// Commands that work on a data directory. A group takes its help from its variant here.
@@ -145,6 +145,17 @@ impl DataCommand {
             | Self::Framework(_)
             | Self::Folder(_) => false,
             _ => true,
+        }
+    }
+
+    /// Returns when the sync before the command searches for other devices.
+    pub(crate) fn search(&self) -> Search {
+        use review::Command::{End, Finish};
+        // Answers have to leave at once, the end of a review must not pass over any, and a switch may cut devices off.
+        if matches!(self, Self::Send(_) | Self::Review(End(_) | Finish(_)) | Self::Config(_)) {
+            Search::Always
+        } else {
+            Search::UnlessJustFailed
         }
     }
 

@@ -287,7 +287,7 @@ async fn prepare_session(
         && session.synced_workspace().is_ok_and(|it| it.sync.joining.is_some());
     if command.syncs_automatically() && !asks_later {
         tokio::select! {
-            result = network::automatic::fetch_changes(session, out) => result?,
+            result = network::automatic::fetch_changes(session, command.search(), out) => result?,
             never = session.print_progress() => match never {},
         }
     }

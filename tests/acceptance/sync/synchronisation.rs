@@ -181,6 +181,8 @@ fn a_person_chooses_between_conflicting_answers_and_both_stay_in_the_history() {
     phone.ok(&["send"]);
 }
 
+const JUST_SEARCHED: &str = "No other device was online a moment ago. `muster sync` tries again.";
+
 /// Runs a command that must succeed, and lets it sync as it does for users.
 fn run_syncing(device: &Device, args: &[&str]) -> CommandOutput {
     let args = [&["--bind", "127.0.0.1"], args].concat();
@@ -192,7 +194,14 @@ fn run_syncing(device: &Device, args: &[&str]) -> CommandOutput {
 /// Repeats a command until `has_synced`. A command gives up on peers after seconds, which a busy machine can take.
 #[track_caller]
 fn run_until(device: &Device, args: &[&str], has_synced: impl Fn(&CommandOutput) -> bool) {
-    assert!((0..20).any(|_| has_synced(&run_syncing(device, args))), "{args:?} never synced");
+    let attempt = |_| {
+        let output = run_syncing(device, args);
+        if output.err.contains(JUST_SEARCHED) {
+            device.run_online(&["sync"]);
+        }
+        has_synced(&output)
+    };
+    assert!((0..20).any(attempt), "{args:?} never synced");
 }
 
 #[test]
@@ -216,6 +225,25 @@ fn commands_send_and_fetch_by_themselves_but_answering_stays_local() {
     run_until(cleo, &["member", "edit", "me", "--name", "Cleo Brandt"], |_| {
         ana.ok(&["member", "list"]).contains("Brandt")
     });
+}
+
+#[test]
+fn only_the_first_command_waits_for_absent_colleagues_unless_answers_are_at_stake() {
+    let Team { ana, ben, .. } = &Team::new(&[]);
+    let searches = |device: &Device, args: &[&str]| {
+        let said = run_syncing(device, args).err;
+        assert_ne!(said.contains("Can't reach any"), said.contains(JUST_SEARCHED), "{said}");
+        !said.contains(JUST_SEARCHED)
+    };
+    assert!(searches(ben, &["status"]));
+    assert!(!searches(ben, &["member", "list"]));
+    ben.ok(&["answer", QUESTION, "2"]);
+    assert!(searches(ben, &["send"]));
+    assert!(searches(ben, &["status"]), "his answers still wait");
+
+    assert!(searches(ana, &["status"]));
+    let _online = ben.serve();
+    run_until(ana, &["status"], |it| !it.err.contains("other device"));
 }
 
 #[test]
