@@ -194,11 +194,16 @@ impl WorkspaceViews {
             heads.insert(StreamId::lane(folded.id, *member), listed.clone());
         }
         // While a newcomer receives the log, this spares computing each signed review after every batch.
-        if cache_key.has_pack
-            && heads.iter().any(|(stream, edits)| !self.have_arrived(*stream, edits))
+        if !cache_key.has_pack
+            || heads.iter().any(|(stream, edits)| !self.have_arrived(*stream, edits))
         {
-            let has_keys = signed.lanes.keys().all(|it| readable(folded.id, *it));
-            let missing = if has_keys { MissingInput::Changes } else { MissingInput::Key };
+            let missing = if !cache_key.has_pack {
+                MissingInput::Framework
+            } else if signed.lanes.keys().all(|it| readable(folded.id, *it)) {
+                MissingInput::Changes
+            } else {
+                MissingInput::Key
+            };
             let status = SignatureStatus::Unchecked(missing);
             return CheckedSignature { cache_key, status, review: None, compared: None };
         }
