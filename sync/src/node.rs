@@ -18,6 +18,7 @@ mod handle;
 mod local_values;
 mod open_workspace;
 mod opening;
+mod pace;
 mod pending_replies;
 mod workspace_dir;
 
@@ -29,13 +30,13 @@ use std::{
 use muster_base::ids::WorkspaceId;
 use tokio::sync::{broadcast, mpsc, watch};
 
-pub use self::handle::NodeHandle;
 use self::{
     actor::{Loading, NodeActor},
     command::{CommandError, NodeOptions},
     folder_turns::FolderTurns,
     state::NodeState,
 };
+pub use self::{handle::NodeHandle, pace::Pace};
 use crate::transport::folder::Urgency;
 
 /// Name of the folder for mail drafts and reminders, in the folder of a workspace. It is deleted an hour after they were

@@ -504,6 +504,12 @@ impl CliSession {
         }
         let mut out = CliOutput::standard(OutputFormat::Text);
         loop {
+            let mut changes = self.node.watch_state();
+            let is_catching_up = |state: &Arc<NodeState>| {
+                state.workspaces.values().any(|it| it.sync.is_catching_up())
+            };
+            // It fails once the node has stopped, which is reported elsewhere.
+            drop(changes.wait_for(is_catching_up).await);
             tokio::time::sleep(Duration::from_secs(2)).await;
             let node_state = self.node_state();
             if let Some(synced) = node_state.workspaces.values().find(|it| it.sync.is_catching_up())

@@ -25,6 +25,8 @@ pub struct Work<N = usize> {
     pub folds: N,
     pub reviews_computed: N,
     pub dossier_keys_parsed: N,
+    /// Times that the node woke up without an event.
+    pub ticks: N,
 }
 
 /// The counters of a thread, if it is being measured.
@@ -67,6 +69,7 @@ pub fn measure<T>(task: impl FnOnce() -> T) -> (T, Work) {
         folds: read(&counters.folds),
         reviews_computed: read(&counters.reviews_computed),
         dossier_keys_parsed: read(&counters.dossier_keys_parsed),
+        ticks: read(&counters.ticks),
     };
     (result, work)
 }

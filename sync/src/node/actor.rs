@@ -16,11 +16,11 @@ mod safety;
 
 use std::{collections::BTreeMap, path::PathBuf, sync::Arc, time::Duration};
 
-use muster_base::{ids::WorkspaceId, time::Timestamp, version::OtherFormat};
+use muster_base::{ids::WorkspaceId, time::Timestamp, version::OtherFormat, work};
 use tokio::{
     sync::{broadcast, mpsc, watch},
     task::JoinSet,
-    time::{Instant, MissedTickBehavior},
+    time::Instant,
 };
 
 pub(super) use self::{join::JoinOutcome, loading::Loading};
@@ -30,18 +30,16 @@ use super::{
     context::{NodeContext, NodeMessage},
     handle::NodeRequest,
     open_workspace::OpenWorkspace,
+    pace::{Pace, Routine},
     pending_replies::send_reply,
     state::{NodeEvent, NodeState, UnopenedWorkspace, unfinished::UnfinishedStep},
 };
 use crate::{format::keys::identity::Identity, transport::net::ProxyUrl};
 
-const TICK: Duration = Duration::from_millis(200);
-/// Ticks between two searches for old mail drafts, and between attempts at unfinished steps: a minute.
-const TICKS_PER_CLEAN_UP: u64 = 300;
-/// Ticks between two looks at the proxy setting, which another process may change.
-const TICKS_PER_PROXY_CHECK: u64 = 10;
-/// Ticks between two attempts to start a network that another process runs.
-const TICKS_PER_TAKE_OVER: u64 = 10;
+/// Time between two searches for old mail drafts, and between attempts at unfinished steps.
+const CLEAN_UP_INTERVAL: Duration = Duration::from_mins(1);
+/// Time between two looks for a new proxy setting, and for a network that another process has given up.
+const NETWORK_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 /// Most messages handled in one pass of the loop. The records that they bring are then stored together.
 const MAX_BATCH: usize = 512;
 
@@ -66,6 +64,8 @@ pub(super) struct NodeActor {
     /// Background tasks that send join requests and close their endpoints.
     tasks: JoinSet<()>,
     last_tick: Timestamp,
+    clean_up: Routine,
+    network_check: Routine,
 }
 
 impl NodeActor {
@@ -91,6 +91,8 @@ impl NodeActor {
             message_receiver,
             tasks: JoinSet::new(),
             last_tick: clock::now(),
+            clean_up: Routine::every(CLEAN_UP_INTERVAL),
+            network_check: Routine::every(NETWORK_CHECK_INTERVAL),
         };
         actor.find_workspaces()?;
         actor.remove_old_mail_drafts();
@@ -104,11 +106,10 @@ impl NodeActor {
 
     /// Runs until it is told to stop.
     pub(super) async fn run(mut self, mut requests: mpsc::Receiver<NodeRequest>) {
-        let mut ticker = tokio::time::interval(TICK);
-        ticker.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut ticks = 0_u64;
+        let mut pace = Pace::new(self.data_dir());
         loop {
-            self.publish_state();
+            self.open_workspaces.values_mut().for_each(OpenWorkspace::process_events);
+            self.send_state();
             if std::mem::take(&mut self.has_new_workspaces) && self.context.options.network {
                 self.start_networks().await;
                 self.publish_state();
@@ -122,7 +123,12 @@ impl NodeActor {
                         self.stop().await;
                         return send_reply(reply_sender, Ok(()));
                     }
-                    Some(NodeRequest::Run(job)) => job(&mut self).await,
+                    Some(NodeRequest::Run(job)) => {
+                        // A command must not work with a postponed snapshot.
+                        self.open_workspaces.values_mut().for_each(OpenWorkspace::process_changes);
+                        job(&mut self).await;
+                        pace.hurry();
+                    }
                 },
                 Some(message) = self.message_receiver.recv() => {
                     self.handle_message(message);
@@ -130,20 +136,23 @@ impl NodeActor {
                         let Ok(next) = self.message_receiver.try_recv() else { break };
                         self.handle_message(next);
                     }
+                    pace.hurry();
                 }
                 Some(done) = self.tasks.join_next(), if !self.tasks.is_empty() => {
                     if let Err(err) = done && !err.is_cancelled() {
                         tracing::warn!(%err, "a task failed");
                     }
                 }
-                _ = ticker.tick() => {
-                    ticks = ticks.wrapping_add(1);
-                    self.on_tick(ticks).await;
+                () = pace.next_round() => {
+                    self.on_tick().await;
+                    if self.open_workspaces.values().any(OpenWorkspace::is_busy) {
+                        pace.hurry();
+                    }
                 }
                 // Yielding lets waiting commands go first.
                 () = tokio::task::yield_now(), if self.loading_count() > 0 => self.load_next(),
                 // Only wakes the loop, so that it sends the next reply on time.
-                () = tokio::time::sleep(next_reply_in.unwrap_or(TICK)), if next_reply_in.is_some() => {}
+                () = tokio::time::sleep(next_reply_in.unwrap_or_default()), if next_reply_in.is_some() => {}
             }
         }
     }
@@ -159,8 +168,10 @@ impl NodeActor {
         }
     }
 
-    async fn on_tick(&mut self, ticks: u64) {
-        if ticks.is_multiple_of(TICKS_PER_CLEAN_UP) {
+    async fn on_tick(&mut self) {
+        work::count(|it| &it.ticks);
+        let checks_network = self.network_check.take_due(self.context.now());
+        if self.clean_up.take_due(self.context.now()) {
             self.remove_old_mail_drafts();
             self.retry_unfinished_steps();
         }
@@ -172,15 +183,15 @@ impl NodeActor {
             if was_suspended {
                 open.resume_network();
             }
-            if ticks.is_multiple_of(TICKS_PER_TAKE_OVER) {
+            if checks_network {
                 open.take_over_network().await;
             }
-            open.on_tick(ticks);
+            open.on_tick();
             if let Err(err) = open.follow_direct_switch().await {
                 open.warn_of(&err);
             }
         }
-        if ticks.is_multiple_of(TICKS_PER_PROXY_CHECK) {
+        if checks_network {
             self.follow_proxy_setting().await;
         }
     }
@@ -188,6 +199,10 @@ impl NodeActor {
     /// Processes changes of the workspaces, and publishes the state if it differs from the former one.
     pub(super) fn publish_state(&mut self) {
         self.open_workspaces.values_mut().for_each(OpenWorkspace::process_changes);
+        self.send_state();
+    }
+
+    fn send_state(&mut self) {
         let current = self.open_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
         let of_open = self.open_workspaces.values().flat_map(|it| &it.unfinished);
         let state = NodeState {

@@ -29,7 +29,7 @@ pub fn now() -> Timestamp {
     Timestamp(millis.saturating_add_signed(thread_offset().saturating_mul(86_400_000)))
 }
 
-/// Returns whether this machine was suspended between two ticks: they are 15 seconds apart instead of a fraction of one.
+/// Returns whether this machine was suspended between two ticks: they are 15 seconds apart instead of five at most.
 pub(super) fn was_suspended(last_tick: Timestamp, now: Timestamp) -> bool {
     now.0.saturating_sub(last_tick.0) >= 15_000
 }

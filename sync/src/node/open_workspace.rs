@@ -50,6 +50,7 @@ use super::{
     context::NodeContext,
     local_values,
     opening::OpenedReplica,
+    pace::{Routine, SLOW_INTERVAL},
     pending_replies::PendingReplies,
     state::{
         FileAvailability, NodeEvent, SyncState, SyncedWorkspace,
@@ -91,10 +92,9 @@ const INTRODUCTION: &str = "introduction";
 /// Last address of this device.
 const OWN_ADDRESS: &str = "address";
 
-/// Ticks between gossip messages.
-const TICKS_PER_GOSSIP: u64 = 300;
-/// Ticks between saving when devices were last seen.
-const TICKS_PER_SAVE: u64 = 50;
+const GOSSIP_INTERVAL: Duration = Duration::from_mins(1);
+/// Time between two saves of when devices were last seen.
+const SAVE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Last known state of another device.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -129,6 +129,8 @@ pub(super) struct OpenWorkspace {
     pub(super) network: Option<NetworkState>,
     links: BTreeMap<LinkId, PeerLink>,
     last_link: LinkId,
+    gossip: Routine,
+    save: Routine,
 
     /// Records that aren't stored yet.
     unstored_records: ReceivedRecords,
@@ -140,6 +142,8 @@ pub(super) struct OpenWorkspace {
     pub(super) workspace: Arc<Workspace>,
     /// Replica revision that `workspace` was built from.
     snapshot_revision: Option<u64>,
+    /// Time at which changes were last processed in full.
+    processed_at: Duration,
     addresses: BTreeMap<[u8; 32], DeviceAddress>,
     last_seen: BTreeMap<DeviceId, LastSeen>,
     connected_holdings: BTreeMap<DeviceId, ConnectedHoldings>,
@@ -202,6 +206,8 @@ impl OpenWorkspace {
             network: None,
             links: BTreeMap::new(),
             last_link: 0,
+            gossip: Routine::every(GOSSIP_INTERVAL),
+            save: Routine::every(SAVE_INTERVAL),
 
             unstored_records: ReceivedRecords::new(),
             has_changed: false,
@@ -209,6 +215,7 @@ impl OpenWorkspace {
             requested_devices: BTreeSet::new(),
             workspace,
             snapshot_revision: None,
+            processed_at: Duration::ZERO,
             addresses: addresses.into_iter().map(|it| (it.endpoint, it)).collect(),
             last_seen: BTreeMap::new(),
             connected_holdings: BTreeMap::new(),
@@ -442,11 +449,23 @@ impl OpenWorkspace {
         }
     }
 
-    pub(super) fn on_tick(&mut self, ticks: u64) {
+    /// Returns whether something is under way that a slow tick would delay.
+    pub(super) fn is_busy(&self) -> bool {
+        let now = self.context.now();
+        let dials_soon = |it: &NetworkState| it.peers.has_dial_between(now, now + SLOW_INTERVAL);
+        self.pending_replies.is_waiting()
+            || self.switched_at.is_some()
+            || !self.files.is_idle()
+            || !self.links.values().all(PeerLink::is_idle)
+            || self.network.as_ref().is_some_and(dials_soon)
+    }
+
+    pub(super) fn on_tick(&mut self) {
+        let now = self.context.now();
         if let Some(network) = &mut self.network {
             network.remove_finished_tasks();
         }
-        if ticks.is_multiple_of(TICKS_PER_GOSSIP) {
+        if self.gossip.take_due(now) {
             self.gossip_to_all();
         }
         self.has_changed |= self.replica.has_review_to_read();
@@ -457,7 +476,7 @@ impl OpenWorkspace {
         }
         self.handle_file_input(FileInput::Tick);
         self.handle_peer_input(PeerInput::Tick);
-        if ticks.is_multiple_of(TICKS_PER_SAVE) && !self.links.is_empty() {
+        if self.save.take_due(now) && !self.links.is_empty() {
             self.save_last_seen();
         }
     }

@@ -135,6 +135,7 @@ pub struct NetworkEndpoint {
     searches: watch::Sender<()>,
     /// Receivers are notified of new addresses too.
     health: watch::Sender<NetworkHealth>,
+    peer_count: watch::Sender<usize>,
     tasks: Mutex<JoinSet<()>>,
 }
 
@@ -153,13 +154,19 @@ impl NetworkEndpoint {
         let (health, _) = watch::channel(NetworkHealth::default());
         let (incoming_sender, incoming) = mpsc::channel(64);
         let (discovered_sender, discovered) = mpsc::channel(64);
+        let (peer_count, peers_watch) = watch::channel(0);
         let mut tasks = JoinSet::new();
         tasks.spawn(listener::accept_connections(endpoint.clone(), access_watch, incoming_sender));
         tasks.spawn(watch_addresses(endpoint.clone(), health.clone()));
         let relays = policy.allowed_relays();
         if !relays.is_empty() {
             health.send_modify(|it| it.relay = RelayStatus::Connecting);
-            tasks.spawn(relay_check::watch_relay(endpoint.clone(), policy.clone(), health.clone()));
+            tasks.spawn(relay_check::watch_relay(
+                endpoint.clone(),
+                policy.clone(),
+                health.clone(),
+                peers_watch,
+            ));
         } else if policy.is_forbidden() {
             health.send_modify(|it| it.relay = RelayStatus::Failed(RelayProblem::Forbidden));
         }
@@ -178,6 +185,7 @@ impl NetworkEndpoint {
             access,
             incoming: Mutex::new(incoming),
             health,
+            peer_count,
             tasks: Mutex::new(tasks),
         };
         if let Some(service) = service {
@@ -235,6 +243,11 @@ impl NetworkEndpoint {
     pub async fn refresh_network(&self) {
         self.endpoint.network_change().await;
         self.search_again();
+    }
+
+    /// Notes the number of connected devices. Without any, the endpoint soon stops looking for its public address.
+    pub fn set_peer_count(&self, count: usize) {
+        self.peer_count.send_replace(count);
     }
 
     /// Sets the endpoints that may open a sync connection. Others are rejected before any of their data is read. The
@@ -372,6 +385,17 @@ impl NetworkEndpoint {
         }
         self.tasks.lock().await.shutdown().await;
     }
+}
+
+/// Returns whether `new` has an address that shows this device to be in another network than `old` does.
+///
+/// A public IPv4 address doesn't show that. It is the router's, and is known only while the relay is probed.
+pub fn is_in_new_network(old: &DeviceAddress, new: &DeviceAddress) -> bool {
+    let mut own = new.sockets.iter().map(SocketAddr::ip);
+    own.any(|ip| {
+        (ip.is_ipv6() || network_policy::is_private(ip))
+            && old.sockets.iter().all(|it| it.ip() != ip)
+    })
 }
 
 /// Notifies the receivers of `health` of new addresses.

@@ -1,13 +1,20 @@
 //! Limits on the work and the bytes of everyday steps, with an ordinary team's data. No test here measures a time.
 
-use std::sync::LazyLock;
+use std::{sync::LazyLock, time::Duration};
 
 use muster_base::work::{Work, measure};
 use muster_model::{
     content::edit::{Edit, GuestEdit},
     intent::{Intent, IntentContext},
 };
-use muster_sync::replica::{Replica, Sealing};
+use muster_sync::{
+    format::{
+        address::NetworkMode,
+        envelope::{EnvelopeKind, SealedEnvelope},
+    },
+    node::{self, command::NodeOptions},
+    replica::{Replica, Sealing},
+};
 use muster_world::{
     Interruption, NOW, exchange,
     series::{FACILITATOR, SavedSeries, Series, Team, answers, decision, new_guests, new_records},
@@ -97,6 +104,59 @@ fn a_newcomer_reads_two_of_ten_reviews_before_the_result() {
         })
     });
     assert_eq!((read, tenth.answers_decrypted), (2, second.answers_decrypted));
+}
+
+#[test]
+fn a_newcomer_who_gets_the_framework_last_folds_no_more_for_small_batches() {
+    let saved = &STAGES.second;
+    let kind = |record: &Vec<u8>| SealedEnvelope::parse(record).unwrap().header().kind;
+    let is_content = |it: &Vec<u8>| {
+        matches!(kind(it), EnvelopeKind::Lane | EnvelopeKind::FreeText | EnvelopeKind::Dossier)
+    };
+    let (content, others): (Vec<_>, Vec<_>) = saved.records.iter().cloned().partition(is_content);
+    let (pack, history): (Vec<_>, Vec<_>) =
+        others.into_iter().partition(|it| kind(it) == EnvelopeKind::Pack);
+    let [few, many] = [2, 12].map(|batches| {
+        let folder = tempfile::tempdir().unwrap();
+        let identity = saved.identity.clone();
+        let records = history.clone();
+        let mut newcomer = SavedSeries { identity, records, ..*saved }.open(folder.path());
+        let (workspace, work) = measure(|| {
+            for batch in content.chunks(content.len().div_ceil(batches)) {
+                newcomer.accept_records(batch).unwrap();
+                newcomer.snapshot();
+            }
+            newcomer.accept_records(&pack).unwrap();
+            newcomer.snapshot()
+        });
+        assert!(workspace.current_review().unwrap().has_complete_result());
+        work.folds
+    });
+    assert_eq!(few, many);
+}
+
+#[test]
+fn an_idle_node_stops_ticking_quickly() {
+    let data_dir = tempfile::tempdir().unwrap();
+    let options = NodeOptions {
+        data_dir: data_dir.path().to_owned(),
+        mode: Some(NetworkMode::Loopback),
+        network: true,
+        describe_refusal: |why| format!("{why:?}"),
+    };
+    // The node runs on this thread, so that its ticks are counted.
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let node = runtime.block_on(async {
+        let node = node::start_node(options).await.unwrap();
+        let [name, me, device] = ["Harbour", "Ana", "laptop"].map(str::to_owned);
+        node.create_workspace(name, me, device).await.unwrap();
+        node
+    });
+    let idle = async { tokio::time::sleep(Duration::from_secs(15)).await };
+    let ((), work) = measure(|| runtime.block_on(idle));
+    // At five a second, there would be 75.
+    assert!((1..=40).contains(&work.ticks), "{work:?}");
+    runtime.block_on(node.stop());
 }
 
 #[test]

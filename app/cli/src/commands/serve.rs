@@ -2,13 +2,14 @@
 
 mod background;
 
-use std::{pin::pin, sync::Arc, time::Duration};
+use std::{pin::pin, sync::Arc};
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{setup::network_mode, text::unfinished};
 use muster_sync::{
     format::address::NetworkMode,
     node::{
+        Pace,
         command::CommandError,
         state::{NodeState, SyncedWorkspace},
     },
@@ -41,9 +42,6 @@ pub(crate) struct Args {
     #[arg(long)]
     background: bool,
 }
-
-/// Time between two looks for a window that has opened or closed.
-const TURN_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Reason why a turn has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -86,12 +84,13 @@ async fn take_turns(
     let data_dir = globals.data_dir()?;
     let mut end = pin!(end);
     let mut start = TurnStart::Unattended;
+    let mut pace = Pace::new(&data_dir);
     loop {
         let Some(_turn) = Turn::for_serve(&data_dir) else {
             start = TurnStart::AfterForeground;
             out.note(TAKES_OVER)?;
             tokio::select! {
-                () = wait_until(|| !is_foreground_active(&data_dir)) => continue,
+                () = pace.wait_until(|| !is_foreground_active(&data_dir)) => continue,
                 () = &mut end => return Ok(()),
             }
         };
@@ -99,7 +98,7 @@ async fn take_turns(
             CliSession::open(globals, NetworkNeed::Network, globals.workspace.as_deref()).await?;
         let ending = tokio::select! {
             result = work(&session, start, out) => result,
-            () = wait_until(|| is_foreground_active(&data_dir)) => Ok(TurnEnd::Paused),
+            () = pace.wait_until(|| is_foreground_active(&data_dir)) => Ok(TurnEnd::Paused),
             () = &mut end => Ok(TurnEnd::Stopped),
         };
         start = TurnStart::Unattended;
@@ -107,12 +106,6 @@ async fn take_turns(
         if ending? == TurnEnd::Stopped {
             return Ok(());
         }
-    }
-}
-
-async fn wait_until(condition: impl Fn() -> bool) {
-    while !condition() {
-        tokio::time::sleep(TURN_INTERVAL).await;
     }
 }
 

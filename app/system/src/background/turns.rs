@@ -7,8 +7,10 @@ use std::{
     io,
     path::Path,
     thread,
-    time::Duration,
+    time::{Duration, UNIX_EPOCH},
 };
+
+use muster_sync::node::clock;
 
 const FOREGROUND_FILE: &str = "foreground.lock";
 const SERVE_FILE: &str = "serve.lock";
@@ -48,6 +50,9 @@ impl Turn {
             #[cfg(unix)]
             std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
             let file = options.read(true).write(true).create(true).truncate(false).open(path)?;
+            // The other side watches the folder, and a lock alone isn't a change.
+            let touched = file.set_modified(UNIX_EPOCH + Duration::from_millis(clock::now().0));
+            drop(touched.inspect_err(|err| tracing::debug!(%err, "a turn is noticed late")));
             file.lock_shared()?;
             Ok(file)
         };

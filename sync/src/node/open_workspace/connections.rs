@@ -199,6 +199,7 @@ impl OpenWorkspace {
         let id = self.id();
         let context = self.context.clone();
         if let Some(network) = &mut self.network {
+            network.net.set_peer_count(self.links.len());
             network.tasks.spawn(forward_frames(id, link_id, connection, outgoing, context));
         }
         self.handle_session_input(link_id, SessionInput::Connected);
@@ -223,6 +224,9 @@ impl OpenWorkspace {
         let Some(endpoint) = self.links.get(&link_id).map(|it| it.endpoint) else { return };
         self.note_final_holdings(&endpoint);
         let Some(link) = self.links.remove(&link_id) else { return };
+        if let Some(network) = &self.network {
+            network.net.set_peer_count(self.links.len());
+        }
         let reason = if let ConnectionEnd::Theirs(reason) = end { reason.as_ref() } else { None };
         let introduces = self.queue_introduction(endpoint, reason);
         let progress = link.session.peer_progress(self.replica.index());

@@ -267,10 +267,7 @@ impl OpenWorkspace {
         let before = std::mem::replace(&mut network.health, health.clone());
         let address = network.net.address();
         let is_new_address = network.address != address;
-        let is_in_new_network = address
-            .sockets
-            .iter()
-            .any(|new| network.address.sockets.iter().all(|old| old.ip() != new.ip()));
+        let is_in_new_network = net::is_in_new_network(&network.address, &address);
         let has_gained_relay = health.relay == RelayStatus::Connected && !network.has_relay;
         if health.relay != RelayStatus::Connecting {
             network.has_relay = health.relay == RelayStatus::Connected;

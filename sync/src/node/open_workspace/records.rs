@@ -3,6 +3,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
+    time::Duration,
 };
 
 use muster_base::ids::EnvelopeId;
@@ -18,6 +19,9 @@ use crate::{
     store::StoreError,
     transport::engine::{session::SessionInput, wire::DisconnectReason},
 };
+
+/// Time between two snapshots while this device catches up with a peer.
+const CATCH_UP_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Received records, each with its connection.
 pub(super) type ReceivedRecords = Vec<(LinkId, Vec<u8>)>;
@@ -35,6 +39,21 @@ struct StoreResult {
 }
 
 impl OpenWorkspace {
+    /// Like [`Self::process_changes`], but while many more records are on their way, it mostly just stores them. Each batch
+    /// would otherwise have the reviews computed again.
+    pub(in crate::node) fn process_events(&mut self) {
+        let is_recent = self.context.now() < self.processed_at + CATCH_UP_INTERVAL;
+        while is_recent && self.incoming_envelopes() > 0 {
+            if self.unstored_records.is_empty() {
+                return;
+            }
+            let stored = self.store_records();
+            self.announce_new_envelopes(&stored);
+            self.has_changed = true;
+        }
+        self.process_changes();
+    }
+
     /// Processes everything that came in or changed, until nothing changes any more.
     pub(in crate::node) fn process_changes(&mut self) {
         let mut was_changed = self.synced.sync.incoming != self.incoming_envelopes();
@@ -62,6 +81,7 @@ impl OpenWorkspace {
                 self.synced = Arc::new(state);
             }
             self.update_awaited_peers();
+            self.processed_at = self.context.now();
         }
         self.send_receipts();
     }

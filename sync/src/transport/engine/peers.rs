@@ -1,8 +1,8 @@
 //! Decides which devices to dial and which connections to keep.
 //!
 //! Normally up to six random devices are dialled, plus up to ten on the local network (*nearby*). Every device
-//! dials the others when it wakes, so an absent one is tried again only briefly, and then half-hourly. A device that the
-//! user's answers or admission wait for is *awaited*, and is dialled every two minutes.
+//! dials the others when it wakes, so an absent one is tried again only briefly, and then every four hours. A device that
+//! the user's answers or admission wait for is *awaited*, and is dialled every two minutes.
 //! A one-off exchange (`muster sync`) dials all known devices instead.
 //!
 //! A peer keeps one link to each device, so a computer and its copy *displace* each other. Both notice that, and each
@@ -33,7 +33,7 @@ const MIN_WAIT: Duration = Duration::from_secs(1);
 const QUICK_RETRIES: u32 = 7;
 /// Wait after those retries for an awaited device, and for any other.
 const AWAITED_WAIT: Duration = Duration::from_mins(2);
-const IDLE_WAIT: Duration = Duration::from_mins(30);
+const IDLE_WAIT: Duration = Duration::from_hours(4);
 /// Age from which a link counts as stable. If a stable link breaks, the backoff starts at `MIN_WAIT` again.
 const STABLE_AFTER: Duration = Duration::from_secs(30);
 /// If an incoming and an outgoing link to one device open within this time, both sides are assumed to have dialled
@@ -72,7 +72,7 @@ pub enum PeerInput {
     Changed,
     /// The device no longer belongs to a member.
     MemberRemoved(EndpointKey),
-    /// Time passed. Once a second is enough.
+    /// Time passed. A dial that is due waits for this.
     Tick,
 }
 
@@ -284,6 +284,15 @@ impl PeerTable {
         // At the limit of connections no further device will be dialled, so there is nothing to wait for.
         let has_room = self.count_links(DialledBy::Us) < MAX_DIALLING_ALL;
         has_room && self.known.keys().any(|it| self.is_dial_pending(now, it, time_limit))
+    }
+
+    /// Returns whether the wait for some device ends after `from`, and by `to`.
+    pub fn has_dial_between(&self, from: Duration, to: Duration) -> bool {
+        let is_due = |it: &KnownPeer| match it.state {
+            PeerState::Waiting { until } => from < until && until <= to,
+            PeerState::Dialling { .. } | PeerState::Linked { .. } => false,
+        };
+        self.known.values().any(is_due)
     }
 
     fn peer_state(&self, endpoint: &EndpointKey) -> Option<PeerState> {

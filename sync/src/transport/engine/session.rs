@@ -85,7 +85,7 @@ pub enum SessionInput {
     Refresh,
     /// Sends a gossip message: transient information such as addresses, which never enters the log.
     SendGossip(Vec<u8>),
-    /// Time passed. Once a second is enough.
+    /// Time passed. Every few seconds is enough.
     Tick,
 }
 

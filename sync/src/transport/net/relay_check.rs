@@ -2,9 +2,9 @@
 //!
 //! iroh gives no reason while it has never reached a relay, so the reason comes from a connection of our own.
 
-use std::{io, sync::Arc, time::Duration};
+use std::{convert::Infallible, future::pending, io, time::Duration};
 
-use iroh::{Endpoint, RelayConfig, SecretKey, Watcher as _};
+use iroh::{Endpoint, SecretKey, Watcher as _};
 use iroh_relay::{
     client::{ClientBuilder, ConnectError, DialError},
     protos::handshake,
@@ -31,6 +31,8 @@ const NAME_CHECK_INTERVAL: Duration = Duration::from_secs(5);
 /// Number of checks at those intervals. A network may block the relay for weeks, so later checks are rare.
 const QUICK_CHECKS: usize = 24;
 const IDLE_CHECK_INTERVAL: Duration = Duration::from_mins(2);
+/// Time without any connection after which the endpoint stops probing its relay.
+const REST_AFTER: Duration = Duration::from_mins(1);
 
 /// Result of a trial connection.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -159,6 +161,7 @@ pub(super) async fn watch_relay(
     endpoint: Endpoint,
     policy: NetworkPolicy,
     health: watch::Sender<NetworkHealth>,
+    mut peer_count: watch::Receiver<usize>,
 ) {
     let report = |status| health.send_modify(|it| it.relay = status);
     let relays = endpoint.home_relay_status().stream();
@@ -183,35 +186,60 @@ pub(super) async fn watch_relay(
             true = connected.any(|it| it) => report(RelayStatus::Connected),
             () = find_reason => return,
         }
-        let others = keep_only_home_relay(&endpoint, &policy).await;
-        if connected.all(|it| it).await {
-            return;
+        tokio::select! {
+            has_closed = connected.all(|it| it) => if has_closed { return },
+            never = probe_while_needed(&endpoint, &policy, &mut peer_count) => match never {},
         }
         report(RelayStatus::Connecting);
-        for relay in others {
-            endpoint.insert_relay(relay.url.clone(), relay).await;
-        }
+        probe_only(&endpoint, &policy, |_| true).await;
     }
 }
 
-/// Removes the other relays from those that `endpoint` probes, and returns them. Devices can still be dialled there.
+/// Lets `endpoint` probe only its home relay, and that only while it has peers. It stays connected there, and devices can
+/// still be dialled at every relay.
 ///
-/// iroh 1.4 repeats a handshake with each of its relays every 23 seconds, which costs over 1 MB an hour for each.
-async fn keep_only_home_relay(
+/// iroh 1.4 repeats a handshake with each relay that it probes every 23 seconds, which costs over 1 MB an hour. The probe
+/// finds this device's public address, without which no connection becomes direct.
+async fn probe_while_needed(
     endpoint: &Endpoint,
     policy: &NetworkPolicy,
-) -> Vec<Arc<RelayConfig>> {
-    let mut removed = Vec::new();
-    if let Ok(mode) = policy.relay_mode()
-        && let Some(home) = endpoint.home_relay_status().get().first()
-    {
-        for url in mode.relay_map().urls::<Vec<_>>() {
-            if url != *home.url() {
-                removed.extend(endpoint.remove_relay(&url).await);
+    peer_count: &mut watch::Receiver<usize>,
+) -> Infallible {
+    let Some(home) = endpoint.home_relay_status().get().pop() else { return pending().await };
+    loop {
+        probe_only(endpoint, policy, |it| it == home.url()).await;
+        loop {
+            wait_for_count(peer_count, |it| *it == 0).await;
+            if timeout(REST_AFTER, wait_for_count(peer_count, |it| *it > 0)).await.is_err() {
+                break;
             }
         }
+        probe_only(endpoint, policy, |_| false).await;
+        wait_for_count(peer_count, |it| *it > 0).await;
     }
-    removed
+}
+
+async fn wait_for_count(peer_count: &mut watch::Receiver<usize>, is_wanted: fn(&usize) -> bool) {
+    if peer_count.wait_for(is_wanted).await.is_err() {
+        // The endpoint is closing.
+        pending::<()>().await;
+    }
+}
+
+/// Sets the relays that `endpoint` probes, among those of `policy`.
+async fn probe_only(
+    endpoint: &Endpoint,
+    policy: &NetworkPolicy,
+    is_wanted: impl Fn(&iroh::RelayUrl) -> bool,
+) {
+    let Ok(mode) = policy.relay_mode() else { return };
+    for relay in mode.relay_map().relays::<Vec<_>>() {
+        if is_wanted(&relay.url) {
+            endpoint.insert_relay(relay.url.clone(), relay).await;
+        } else {
+            endpoint.remove_relay(&relay.url).await;
+        }
+    }
 }
 
 /// Lets `endpoint` try the relays again with the current name servers. iroh reads those only when an interface changes,

@@ -14,6 +14,19 @@ async fn loopback_with(secret: [u8; 32]) -> NetworkEndpoint {
     NetworkEndpoint::bind(secret, NetworkMode::Loopback, None).await.unwrap()
 }
 
+#[test]
+fn a_public_address_that_returns_is_no_new_network() {
+    let address = |sockets: &[&str]| {
+        let sockets = sockets.iter().map(|it| it.parse().unwrap()).collect();
+        DeviceAddress { endpoint: [1; 32], sockets, relay: None }
+    };
+    let resting = address(&["192.168.1.20:50000"]);
+    assert!(!is_in_new_network(&resting, &address(&["192.168.1.20:50000", "198.18.1.2:50000"])));
+    for other in ["192.168.7.20:50000", "[2001:db8::1]:50000"] {
+        assert!(is_in_new_network(&resting, &address(&[other])));
+    }
+}
+
 /// Returns a random secret whose port is free, and above those that Linux hands to other sockets.
 fn secret_with_free_port() -> [u8; 32] {
     loop {

@@ -47,19 +47,20 @@ fn fail_dials(peers: &mut PeerTable, seconds: std::ops::Range<u64>) -> Vec<u64> 
 
 proptest! {
     #[test]
-    fn an_absent_device_is_dialled_half_hourly_unless_it_is_awaited(seed in any::<u64>()) {
+    fn an_absent_device_is_dialled_every_four_hours_unless_it_is_awaited(seed in any::<u64>()) {
         let mut peers = PeerTable::new(ANN, seed).with_relay();
         peers.handle(ms(0), PeerInput::MayBeReachable(BOB));
         prop_assert_eq!(fail_dials(&mut peers, 0..1200).len(), 1);
-        prop_assert_eq!(fail_dials(&mut peers, 1200..2400).len(), 1);
+        prop_assert_eq!(fail_dials(&mut peers, 1200..10_800).len(), 0);
+        prop_assert_eq!(fail_dials(&mut peers, 10_800..18_100).len(), 1);
 
-        peers.set_awaited(ms(2_400_000), [BOB].into());
-        prop_assert_eq!(fail_dials(&mut peers, 2400..2700)[0], 2400);
-        let dials = fail_dials(&mut peers, 2700..3600);
+        peers.set_awaited(ms(18_100_000), [BOB].into());
+        prop_assert_eq!(fail_dials(&mut peers, 18_100..18_400)[0], 18_100);
+        let dials = fail_dials(&mut peers, 18_400..19_300);
         prop_assert!(dials.len() >= 5 && dials.windows(2).all(|it| (90..=152).contains(&(it[1] - it[0]))));
 
-        peers.set_awaited(ms(3_600_000), BTreeSet::new());
-        prop_assert!(fail_dials(&mut peers, 3600..4800).len() <= 1);
+        peers.set_awaited(ms(19_300_000), BTreeSet::new());
+        prop_assert!(fail_dials(&mut peers, 19_300..20_500).len() <= 1);
     }
 }
 
