@@ -19,7 +19,10 @@ use muster_model::{
 };
 use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
-    format::address::NetworkMode,
+    format::{
+        address::NetworkMode,
+        direct_sync::{Consent, DirectSync},
+    },
     node::state::{
         JoinStatus, SyncState, SyncedWorkspace,
         delivery::{Delivery, DeliveryStage},
@@ -136,6 +139,25 @@ fn delivery_is_promised_only_with_a_route_and_taken_back_once() {
         assert_eq!(keys.len(), 1, "seed {seed}");
     }
     assert!(promises > 200, "an ordinary delivery is promised: {promises}");
+}
+
+#[test]
+fn nothing_is_promised_to_a_member_who_has_not_agreed_to_the_teams_new_relay() {
+    let mut world = open_review();
+    send_bens_answers(&mut world);
+    let mut ben = snapshot(&mut world, "Ben");
+    let review = Arc::clone(ben.workspace.current_review().unwrap());
+    let facilitator = ben.workspace.members.values().find(|it| it.name == "Ana").unwrap().id;
+    ben.sync.deliveries.insert(review.id, Delivery { facilitator, stage: DeliveryStage::Saved });
+    ben.sync.joining = Some(JoinStatus::default());
+    ben.sync.mode = NetworkMode::Relay;
+    ben.sync.relay_status = RelayStatus::Connected;
+    ben.sync.switches.direct = Some(DirectSync::PublicRelays);
+    for consent in [None, Some(Consent::Given)] {
+        ben.sync.switches.relay_consent = consent;
+        let status = describe_delivery(&ben, &review, BackgroundState::On, world.next_time());
+        assert_eq!(status.unwrap().is_promised, consent.is_some());
+    }
 }
 
 #[test]

@@ -62,8 +62,9 @@ pub enum BackgroundState {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Duty {
     Serve,
-    /// It ends, because an installer or another copy of the program takes over, the login entry was removed, or the
-    /// settings file can't be read.
+    /// It waits without syncing, because the settings file can't be read.
+    Pause,
+    /// It ends, because an installer or another copy of the program takes over, or the login entry was removed.
     Yield,
     /// It ends and removes the login entry.
     Retire,
@@ -224,17 +225,15 @@ impl BackgroundSync {
         let is_needed = self.needed_until().is_some_and(|it| now < it);
         let period = if is_needed { LONGEST_PERIOD } else { PERIOD };
         let settings = MachineSettings::read();
-        if age.is_none_or(|it| it >= period) {
+        let is_damaged = matches!(settings.file, SettingsFile::Damaged { .. });
+        if age.is_none_or(|it| it >= period) || settings.forbids_background && !is_damaged {
             Duty::Retire
-        } else if matches!(settings.file, SettingsFile::Damaged { .. }) {
-            // The login entry stays, so that sync resumes once the file is corrected.
+        } else if !self.is_registered() || !self.launcher.has_login_entry() {
             Duty::Yield
-        } else if settings.forbids_background {
-            Duty::Retire
-        } else if self.is_registered() && self.launcher.has_login_entry() {
-            Duty::Serve
+        } else if is_damaged {
+            Duty::Pause
         } else {
-            Duty::Yield
+            Duty::Serve
         }
     }
 

@@ -89,7 +89,10 @@ impl MachineSettings {
     fn read_file(path: &Path) -> Self {
         let parsed = match input_files::read_file(path, MAX_LENGTH) {
             Ok(bytes) => Self::parse(&input_files::decode_text(&bytes).0),
-            Err(err) if err.kind() == io::ErrorKind::NotFound => return Self::default(),
+            // A link that leads nowhere was meant to restrict something.
+            Err(err) if err.kind() == io::ErrorKind::NotFound && !path.is_symlink() => {
+                return Self::default();
+            }
             Err(err) => Err(err.to_string()),
         };
         let path = path.to_owned();

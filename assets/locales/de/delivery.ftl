@@ -34,6 +34,7 @@ delivery-reply-unread = Dieses Gerät kann die Antworten aus der Datei nicht üb
 delivery-reply-file = Senden Sie die Datei an { $name }. Nur Leitung und Moderation können die Antworten darin lesen.
 delivery-locate = Wählen Sie den geteilten Ordner Ihres Teams oder senden Sie eine Datei.
 delivery-no-relay = Muster erreicht { $name } aus diesem Netzwerk nicht.
+delivery-other-relay = Ihr Team verbindet sich über ein Relay, das dieser Computer nicht verwendet.
 delivery-background-keep = Weiter abgleichen, wenn ich das Fenster schließe
 delivery-background-means = Läuft im Hintergrund und startet bei der Anmeldung: einen Monat nach der letzten Nutzung, bei offenem Durchgang bis zu drei
 delivery-background-refused = Muster kann hier nicht im Hintergrund abgleichen

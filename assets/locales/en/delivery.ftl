@@ -34,6 +34,7 @@ delivery-reply-unread = This device can't import the answers in their file. Send
 delivery-reply-file = Send it to { $name }. Only those who lead the review can read the answers in it.
 delivery-locate = Locate your team's shared folder, or send a file.
 delivery-no-relay = Muster can't reach { $name } from this network.
+delivery-other-relay = Your team connects through a relay that this computer doesn't use.
 delivery-background-keep = Keep syncing after I close the window
 delivery-background-means = Runs in the background and starts at login, for a month after your last use, or up to three while a review is open
 delivery-background-refused = Muster can't sync in the background here

@@ -18,6 +18,15 @@ pub struct Relay {
     pub token: Option<RelayToken>,
 }
 
+impl Relay {
+    /// Takes the token of the `known` relay with this address, unless one is set. No other address ever gets it.
+    pub fn keep_token(&mut self, known: &[Self]) {
+        if self.token.is_none() {
+            self.token = known.iter().find(|it| it.url == self.url).and_then(|it| it.token.clone());
+        }
+    }
+}
+
 /// Validated address of a relay.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String")]

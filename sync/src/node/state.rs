@@ -207,6 +207,12 @@ impl SyncSwitches {
     pub fn relay_operator(&self) -> Option<RelayOperator> {
         self.direct.as_ref()?.operator()
     }
+
+    /// Returns the team's own relay, and then those that it is leaving.
+    pub fn known_relays(&self) -> Vec<Relay> {
+        let old = self.relay_move.iter().flat_map(|it| it.from.iter().rev());
+        self.direct.iter().chain(old).filter_map(DirectSync::own_relay).cloned().collect()
+    }
 }
 
 /// Something that this device needs from its user to follow the switches.

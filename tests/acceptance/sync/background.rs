@@ -160,11 +160,12 @@ fn the_settings_file_ends_it_and_keeps_it_off() {
 fn a_damaged_settings_file_stops_it_until_it_is_corrected() {
     let home = Home::with_background();
     home.write("settings.toml", "\nbackground = maybe");
-    wait_until(|| !home.is_locked("background.lock"));
+    wait_until(|| !home.is_locked("serve.lock"));
     assert_eq!(home.run(&["config", "background"]), "off\n");
     let doctor = String::from_utf8(home.try_run(&["doctor"]).stdout).unwrap();
     assert_eq!(doctor.matches("settings.toml (line 2").count(), 1, "{doctor}");
     home.write("settings.toml", "background = true");
+    wait_until(|| home.is_locked("serve.lock"));
     assert!(home.has_login_entry());
     assert_eq!(home.run(&["config", "background"]), "on\n");
 }

@@ -137,12 +137,16 @@ fn those_at_the_old_relay_are_named_and_an_email_brings_them_the_new_one() {
     ben.ok(&["--offline", "import", written["files"][0]["file"].as_str().unwrap()]);
     assert!(is_asked(ben, "https://127.0.0.1:1"));
     assert_eq!(old_relay(ben), "public");
+    assert!(ben.ok(&["--offline", "status"]).contains("To agree, run `muster config relay https"));
 
     assert_eq!(ben.run(&["--offline", "config", "old-relay", "none"]).code, 1);
-    ana.ok(&["--offline", "config", "old-relay", "none"]);
+    let asked = ana.run(&["--offline", "config", "old-relay", "none"]);
+    assert!(asked.code == 3 && asked.err.contains("Ben hasn't moved"), "{asked:?}");
+    ana.ok(&["--offline", "config", "old-relay", "none", "--yes"]);
     assert!(notes().contains("Ben hasn't moved"), "he is cut off now");
     ben.sync_with(ana);
     assert_eq!(old_relay(ben), "none");
+    assert!(notes().contains("Ben hasn't moved"), "he has been asked, but hasn't agreed");
 }
 
 #[test]

@@ -4,7 +4,10 @@ use std::path::Path;
 
 use clap::ValueEnum;
 use muster_core::{
-    setup::{library, network_mode},
+    setup::{
+        library, network_mode,
+        relay_move::{self, LeftBehind},
+    },
     text::{advice, i18n::tr},
 };
 use muster_report::profile::{ProfileFile, ProfileText};
@@ -25,7 +28,7 @@ use serde_json::{Map, Value};
 
 use crate::{
     arguments::{UserConsent, files, find},
-    output::{CliOutput, failure::Failure},
+    output::{CliOutput, end_sentence, failure::Failure},
     session::CliSession,
     shared::{
         framework::find_framework,
@@ -52,10 +55,10 @@ pub(crate) struct Args {
     key: Option<Key>,
     /// Its new value
     value: Option<String>,
-    /// Read the token of your own relay from standard input
+    /// Read the token of your own relay from standard input [default: keep its token]
     #[arg(long, value_name = "-", requires = "value", value_parser = files::parse_stdin_mark)]
     token: Option<String>,
-    /// Agree to the public relays
+    /// Agree to the public relays, or end the old relay although someone needs it
     #[arg(long, requires = "value")]
     yes: bool,
 }
@@ -101,9 +104,11 @@ pub(super) async fn run(
     if let (Some(key), Some(value)) = (args.key, &args.value) {
         let dir = session.data_dir();
         match key {
-            Key::Sync => set_sync(session, parse_sync(&args, value, out)?, args.yes.into()).await?,
+            Key::Sync => {
+                set_sync(session, parse_sync(&args, value, out)?, args.yes.into(), out).await?;
+            }
             Key::Relay => set_consent(session, value).await?,
-            Key::OldRelay => end_move(session, value).await?,
+            Key::OldRelay => end_move(session, value, args.yes.into()).await?,
             Key::Background => set_background(session, value)?,
             Key::Proxy => session.node().set_proxy(parse_proxy(value)?).await?,
             Key::Me => ProfileText::Name.write(dir, value).map_err(Failure::Failed)?,
@@ -184,14 +189,24 @@ fn name_old_relays(switches: &SyncSwitches) -> String {
     operators.iter().map(relay_name).collect::<Vec<_>>().join(",")
 }
 
-async fn end_move(session: &CliSession, value: &str) -> Result<(), Failure> {
+async fn end_move(session: &CliSession, value: &str, consent: UserConsent) -> Result<(), Failure> {
     if value != "none" {
         return Err(Failure::usage(
             format!("“{value}” is not an option for the old relay"),
             "Use none to make all devices stop using it",
         ));
     }
-    Ok(session.node().end_relay_move(session.synced_workspace()?.workspace.id).await?)
+    let synced = session.synced_workspace()?;
+    let now = clock::now();
+    let people = LeftBehind::new(&synced, now);
+    if consent == UserConsent::Missing
+        && relay_move::describe_move(&synced, now).is_some()
+        && let Some(names) = people.describe_members(&synced).or_else(|| people.describe_invited())
+    {
+        let remedy = format!("{} To continue, use --yes", tr!("state-move-end-means"));
+        return Err(Failure::decision(names, remedy));
+    }
+    Ok(session.node().end_relay_move(synced.workspace.id).await?)
 }
 
 fn set_background(session: &CliSession, value: &str) -> Result<(), Failure> {
@@ -250,10 +265,14 @@ fn parse_sync(args: &Args, value: &str, out: &mut CliOutput) -> Result<DirectSyn
 
 async fn set_sync(
     session: &CliSession,
-    direct: DirectSync,
+    mut direct: DirectSync,
     consent: UserConsent,
+    out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
+    if let DirectSync::OwnRelay(relay) = &mut direct {
+        relay.keep_token(&synced.sync.switches.known_relays());
+    }
     let wanted = direct.mode();
     if wanted == NetworkMode::Public
         && synced.sync.mode != wanted
@@ -265,6 +284,15 @@ async fn set_sync(
     }
     session.node().set_direct_sync(synced.workspace.id, direct).await?;
     wait_for_switch(session, synced.workspace.id, wanted).await;
+    // A mistyped address or token would otherwise show only when answers fail to arrive.
+    if wanted == NetworkMode::Relay
+        && session.mode().is_none()
+        && let Some(check) = session.node().check_relay(synced.workspace.id).await?
+        && let Some(problem) = check.problem
+    {
+        let advice = advice::on_relay_problem(problem);
+        out.note(format!("{}. {}", advice.headline, end_sentence(&advice.remedy)))?;
+    }
     Ok(())
 }
 

@@ -212,6 +212,11 @@ fn why_stuck(
         tr!("delivery-send-folder", name = facilitator)
     } else if sync.mode == NetworkMode::Off {
         tr!("delivery-no-sync", name = facilitator)
+    } else if synced.sync_questions().iter().any(|it| matches!(it, SyncQuestion::Relay(_)))
+        && sync.mode.uses_relay()
+    {
+        // The old relay may still work, but an owner can end that without this device learning of it.
+        tr!("delivery-other-relay").to_owned()
     } else if let Some(restriction) = describe_closed_relay(sync) {
         restriction
     } else if sync.route() == Route::Missing {

@@ -11,7 +11,10 @@ use muster_base::{
 use muster_model::{control::ReviewState, snapshot::Review};
 use muster_sync::{
     format::direct_sync::RelayOperator,
-    node::state::{NodeState, SyncQuestion, delivery::is_facilitator},
+    node::state::{
+        NodeState, SyncQuestion, SyncedWorkspace,
+        delivery::{DeliveryStage, is_facilitator},
+    },
 };
 use muster_system::{background::BackgroundSync, local_time, notification::NotificationText};
 
@@ -132,17 +135,29 @@ impl Notification {
     }
 }
 
-/// Keeps `background` on duty until after the last due date of an open review.
+/// Keeps `background` on duty until after the last due date of an open review, and while the user's answers to one wait.
 pub fn extend_duty(background: &BackgroundSync, node_state: &NodeState) -> io::Result<()> {
     // A workspace that isn't open yet may be the one with the latest date.
     if node_state.loading_count > 0 || node_state.unopened.iter().any(|it| it.needs_keychain) {
         return Ok(());
     }
     let served = node_state.workspaces.values().filter(|it| it.sync.can_be_served());
+    // Otherwise a login after a long holiday would end the duty without a word about them.
+    if served.clone().any(|it| has_waiting_answers(it)) {
+        return background.set_needed_until(Some(Timestamp(u64::MAX)));
+    }
     let reviews = served.flat_map(|it| it.workspace.reviews.values());
     let due = reviews.filter(|it| it.state == ReviewState::Open).filter_map(|it| it.due).max();
     let end = due.and_then(|it| local_time::moment_on(it.plus_days(DAYS_AFTER_DUE), [23, 59, 59]));
     background.set_needed_until(end)
+}
+
+fn has_waiting_answers(synced: &SyncedWorkspace) -> bool {
+    synced.sync.deliveries.iter().any(|(review, delivery)| {
+        matches!(delivery.stage, DeliveryStage::Saved | DeliveryStage::WithColleague(_))
+            && !synced.workspace.is_facilitating()
+            && synced.workspace.reviews.get(review).is_some_and(|it| it.state == ReviewState::Open)
+    })
 }
 
 fn find_reason(situation: Situation<'_>, review: &Review) -> Option<NotificationReason> {

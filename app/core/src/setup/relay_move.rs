@@ -74,9 +74,10 @@ fn is_left_behind(
     let Some((device, peer)) = devices.max_by_key(|(_, it)| (it.online, it.last_seen)) else {
         return false;
     };
-    // After the move, a member who has been in touch since it began has been asked, and may have declined for good.
-    let has_had_chance = relay_move.old_relays(now).is_empty()
-        && peer.last_seen.is_some_and(|it| it > relay_move.at);
+    // After the 30 days, a member who has been in touch since they began has been asked, and may have declined for good.
+    // One who has never connected sends by email, which still works.
+    let has_had_chance = now >= relay_move.end()
+        && (!peer.was_connected || peer.last_seen.is_some_and(|it| it > relay_move.at));
     synced.sync.switches.left_behind.contains(device) && !has_had_chance
 }
 

@@ -429,8 +429,12 @@ fn draw_ticket_buttons(
 /// Writes a mail draft for each listed invitation, and opens the one of `id`. Drafts replace all earlier ones, and a mail
 /// program may not have read the previous draft yet.
 fn write_mail(ctx: &Context, cx: &mut PageContext<'_, Drafts>, id: InviteId) {
-    let invites: Vec<_> =
-        cx.workspace().iter().flat_map(|it| it.invites.values()).cloned().collect();
+    let mut invites = Vec::new();
+    if let Some(synced) = cx.synced_workspace() {
+        // The email reminds only of an invitation that has left this window.
+        let was_kept = |id| synced.sync.handouts.invitations.get(id) == Some(&None);
+        invites.extend(synced.workspace.invites.values().filter(|it| !was_kept(&it.id)).cloned());
+    }
     let to_draft = move |(recipient, ticket): &(Contact, Ticket)| MailDraft {
         name: recipient.name.clone(),
         address: recipient.address.clone(),

@@ -2,7 +2,15 @@
 
 use egui::Ui;
 use muster_core::{setup::network_mode, text::i18n::tr};
-use muster_sync::format::{address::NetworkMode, direct_sync::DirectSync, relay::Relay};
+use muster_sync::{
+    format::{
+        address::NetworkMode,
+        direct_sync::{DirectSync, RelayOperator},
+        relay::Relay,
+    },
+    node::state::SyncSwitches,
+    transport::net,
+};
 
 use crate::{
     state::relay::RelayDraft,
@@ -13,7 +21,8 @@ use crate::{
 #[derive(Debug)]
 pub struct DirectOptions {
     pub mode: NetworkMode,
-    saved: Option<Relay>,
+    /// Relays whose tokens needn't be typed again.
+    known: Vec<Relay>,
     relay: RelayDraft,
 }
 
@@ -23,18 +32,17 @@ pub fn title(mode: NetworkMode) -> &'static str {
 }
 
 impl DirectOptions {
-    /// Selects `current`, or the suggested way if direct sync is off.
-    pub fn new(current: Option<&DirectSync>) -> Self {
-        let current = current.filter(|it| **it != DirectSync::Off).cloned();
+    /// Selects the team's way, or the suggested one if direct sync is off.
+    pub fn new(switches: &SyncSwitches) -> Self {
+        let current = switches.direct.clone().filter(|it| *it != DirectSync::Off);
         let selected = current.unwrap_or_else(network_mode::suggested_sync);
-        let saved = selected.own_relay().cloned();
-        let relay = RelayDraft::new(saved.as_ref());
-        Self { mode: selected.mode(), saved, relay }
+        let relay = RelayDraft::new(selected.own_relay());
+        Self { mode: selected.mode(), known: switches.known_relays(), relay }
     }
 
     /// Returns the choice, or the reason why it is incomplete.
     pub fn parse(&self) -> Result<DirectSync, &'static str> {
-        match (self.mode, self.relay.parse(self.saved.as_ref())) {
+        match (self.mode, self.relay.parse(&self.known)) {
             (NetworkMode::Public, _) => Ok(DirectSync::PublicRelays),
             (NetworkMode::Relay, Some(Ok(relay))) => Ok(DirectSync::OwnRelay(relay)),
             (NetworkMode::Relay, Some(Err(_))) => Err(tr!("shell-relay-wrong")),
@@ -51,6 +59,9 @@ impl DirectOptions {
             (NetworkMode::Lan, tr!("state-mode-lan-means")),
             (NetworkMode::Relay, tr!("state-mode-relay-means")),
         ] {
+            if mode == NetworkMode::Public && net::is_forbidden(&RelayOperator::Public) {
+                continue;
+            }
             if picker::option(ui, network_mode::mode_name(mode), about, self.mode == mode) {
                 self.mode = mode;
             }
@@ -68,13 +79,11 @@ impl DirectOptions {
             tr!("shell-relay-address-hint"),
             &mut draft.url,
         );
-        let hint = if draft.has_token {
-            tr!("shell-relay-token-keep")
-        } else {
-            tr!("shell-relay-token-hint")
-        };
+        let keeps_token = matches!(draft.parse(&self.known), Some(Ok(it)) if it.token.is_some());
+        let hint =
+            if keeps_token { tr!("shell-relay-token-keep") } else { tr!("shell-relay-token-hint") };
         field::secret(ui, tr!("shell-relay-token"), hint, &mut draft.token);
-        match draft.parse(self.saved.as_ref()) {
+        match draft.parse(&self.known) {
             Some(Err(it)) => {
                 feedback::error_card(ui, &it.headline, &it.remedy, None);
             }

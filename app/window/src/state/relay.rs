@@ -10,19 +10,17 @@ pub struct RelayDraft {
     pub url: String,
     /// Access token.
     pub token: String,
-    /// Whether a token is already set. It is never shown.
-    pub has_token: bool,
 }
 
 impl RelayDraft {
     /// Fills the form with the saved relay.
     pub fn new(saved: Option<&Relay>) -> Self {
         let url = saved.map(|it| it.url.to_string()).unwrap_or_default();
-        Self { url, token: String::new(), has_token: saved.is_some_and(|it| it.token.is_some()) }
+        Self { url, token: String::new() }
     }
 
-    /// Parses the input; `None` without an address. If the address hasn't changed, an empty token keeps the saved one.
-    pub fn parse(&self, saved: Option<&Relay>) -> Option<Result<Relay, Advice>> {
+    /// Parses the input; `None` without an address. An empty token keeps that of the `known` relay at the address.
+    pub fn parse(&self, known: &[Relay]) -> Option<Result<Relay, Advice>> {
         if self.url.trim().is_empty() {
             return None;
         }
@@ -30,9 +28,10 @@ impl RelayDraft {
             Ok(url) => url,
             Err(err) => return Some(Err(advice::on_relay(err))),
         };
-        let saved_token = saved.filter(|it| it.url == url).and_then(|it| it.token.clone());
         if self.token.trim().is_empty() {
-            return Some(Ok(Relay { url, token: saved_token }));
+            let mut relay = Relay { url, token: None };
+            relay.keep_token(known);
+            return Some(Ok(relay));
         }
         let token = self.token.parse().map(Some).map_err(advice::on_relay);
         Some(token.map(|token| Relay { url, token }))
@@ -50,12 +49,13 @@ mod tests {
             token: Some("open-sesame".parse().unwrap()),
         };
         let mut draft = RelayDraft::new(Some(&saved));
-        assert_eq!(draft.parse(Some(&saved)), Some(Ok(saved.clone())));
+        let known = [saved.clone()];
+        assert_eq!(draft.parse(&known), Some(Ok(saved)));
         draft.url = "https://elsewhere.example.org".to_owned();
-        assert_eq!(draft.parse(Some(&saved)).unwrap().unwrap().token, None);
+        assert_eq!(draft.parse(&known).unwrap().unwrap().token, None);
         draft.url = "relay".to_owned();
-        assert!(draft.parse(Some(&saved)).unwrap().is_err());
+        assert!(draft.parse(&known).unwrap().is_err());
         draft.url.clear();
-        assert_eq!(draft.parse(Some(&saved)), None);
+        assert_eq!(draft.parse(&known), None);
     }
 }

@@ -64,12 +64,14 @@ impl OpenWorkspace {
     /// Returns the other devices that aren't known to have followed the move.
     pub(super) fn devices_left_behind(&self) -> BTreeSet<DeviceId> {
         let mut devices = BTreeSet::new();
-        if self.relay_move.latest.is_none() {
-            return devices;
-        }
+        let Some(relay_move) = &self.relay_move.latest else { return devices };
         for (endpoint, device) in self.member_endpoints() {
-            // A device that has never named a relay or connected syncs by folder or email, which a move doesn't affect.
-            let is_affected = self.last_seen.contains_key(&device);
+            // A member who joined by email has never named a relay, but has that of their invitation. A shared folder
+            // brings them the change by itself.
+            let member = self.workspace.device_of_member(device);
+            let joined_before = member.is_some_and(|(it, _)| it.joined <= relay_move.at);
+            let is_affected = self.last_seen.contains_key(&device)
+                || joined_before && self.replica.team_folder().is_none();
             if self.is_at_team_relay(&endpoint).map_or(is_affected, |has_moved| !has_moved) {
                 devices.insert(device);
             }

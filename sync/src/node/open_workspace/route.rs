@@ -9,11 +9,11 @@ use crate::{
 impl OpenWorkspace {
     pub(super) fn relay_status(&self) -> RelayStatus {
         let status = self.network.as_ref().map_or(self.tried_relay, |it| it.net.health().relay);
-        // A device that is still joining knows only the relay of its invitation.
-        let of_team = self.replica.direct_sync().or_else(|| self.direct_in_use());
-        let operator = of_team.as_ref().and_then(DirectSync::operator);
+        // The two differ while this device is joining, or hasn't followed a move.
+        let needed = [self.replica.direct_sync(), self.direct_in_use()];
+        let mut operators = needed.iter().flatten().filter_map(DirectSync::operator);
         let is_forbidden =
-            self.mode != NetworkMode::Off && operator.is_some_and(|it| net::is_forbidden(&it));
+            self.mode != NetworkMode::Off && operators.any(|it| net::is_forbidden(&it));
         // The team's previous relay may be allowed, and still work.
         if is_forbidden && status != RelayStatus::Connected {
             RelayStatus::Failed(RelayProblem::Forbidden)

@@ -63,9 +63,13 @@ pub(super) fn check_settings_file() -> Option<HealthFinding> {
                 Some(hosts) => format!("only {}", hosts.join(", ")),
             };
             let verb = if settings.forbids_background { "forbids" } else { "allows" };
-            let text =
-                format!("{} allows {relays}, and {verb} sync in the background", path.display());
-            Some(good_finding(SUBJECT, text))
+            let mut parts = vec![format!(
+                "{} allows {relays}, and {verb} sync in the background",
+                path.display()
+            )];
+            parts.extend(settings.suggested_relay.iter().map(|it| format!("it suggests {it}")));
+            parts.extend(settings.download.iter().map(|it| format!("Muster comes from {it}")));
+            Some(good_finding(SUBJECT, parts.join("; ")))
         }
         SettingsFile::Untrusted(path) => {
             Some(bad_finding(SUBJECT, format!("{} has no effect", path.display())).with_remedy(

@@ -4,9 +4,9 @@
 
 mod notifier;
 
-use std::{fs, io, pin::pin, sync::Arc, time::Duration};
+use std::{cell::Cell, fs, io, pin::pin, sync::Arc, time::Duration};
 
-use muster_sync::node::{clock, state::NodeState};
+use muster_sync::node::{Pace, clock, state::NodeState};
 use muster_system::{
     background::{BackgroundSync, Duty},
     machine_settings::MachineSettings,
@@ -22,8 +22,6 @@ use crate::{
     window::Window,
 };
 
-/// Time between two looks at the consent, the settings file and the program's file.
-const DUTY_INTERVAL: Duration = Duration::from_secs(1);
 /// Time that an update gets to put the new program or settings file in place.
 const UPDATE_TIME: Duration = Duration::from_secs(5);
 /// Wait after the first fault. It doubles with each further one, because a locked keychain asks the user each time.
@@ -42,28 +40,35 @@ pub(super) async fn run(
     // Only a new process follows a changed settings file.
     let is_outdated =
         || modified() != installed || MachineSettings::read() != *MachineSettings::current();
-    if background.duty(clock::now()) == Duty::Serve {
+    let duty = background.duty(clock::now());
+    let is_signalled = Cell::new(false);
+    if matches!(duty, Duty::Serve | Duty::Pause) {
         let Some(_only_process) = background.lock_process()? else { return Ok(()) };
-        let end_of_duty = async {
-            while background.duty(clock::now()) == Duty::Serve && !is_outdated() {
-                sleep(DUTY_INTERVAL).await;
-            }
-        };
+        let mut pace = Pace::new(&data_dir);
+        let end_of_duty =
+            pace.wait_until(|| background.duty(clock::now()) != duty || is_outdated());
         let end = async {
-            tokio::select! { () = signal => {}, () = end_of_duty => {} }
+            tokio::select! { () = signal => is_signalled.set(true), () = end_of_duty => {} }
         };
-        let notifier = Notifier::new(&background, window);
-        let mut service = Service { background: &background, notifier, pause: FIRST_PAUSE };
-        service.run(globals, end).await;
+        if duty == Duty::Serve {
+            let notifier = Notifier::new(&background, window);
+            let mut service = Service { background: &background, notifier, pause: FIRST_PAUSE };
+            service.run(globals, end).await;
+        } else {
+            end.await;
+        }
     }
     if is_outdated() {
         sleep(UPDATE_TIME).await;
     }
     match background.duty(clock::now()) {
         Duty::Retire => background.retire()?,
-        Duty::Serve if !background.program().exists() => background.retire()?,
-        Duty::Serve if is_outdated() => background.start_process()?,
-        Duty::Serve | Duty::Yield => {}
+        Duty::Serve | Duty::Pause if !background.program().exists() => background.retire()?,
+        // The settings file may have been damaged for a moment only, and be as it was again.
+        Duty::Serve | Duty::Pause if !is_signalled.get() => {
+            background.start_process()?;
+        }
+        Duty::Serve | Duty::Pause | Duty::Yield => {}
     }
     Ok(())
 }

@@ -24,6 +24,12 @@ pub(crate) fn print_questions(session: &CliSession, out: &mut CliOutput) -> Resu
     describe_left_behind(&synced).iter().try_for_each(|it| out.note(it))
 }
 
+/// Asks for the user's consent to the team's relay, if that is missing. The background process can't ask.
+pub(crate) fn describe_relay_question(synced: &SyncedWorkspace) -> Option<String> {
+    let questions = synced.sync_questions();
+    questions.iter().find(|it| matches!(it, SyncQuestion::Relay(_))).map(describe_question)
+}
+
 /// Names the people who haven't followed the team to its new relay, with the remedies.
 pub(crate) fn describe_left_behind(synced: &SyncedWorkspace) -> Vec<String> {
     let now = clock::now();

@@ -10,7 +10,7 @@ use muster_core::{
 };
 use muster_sync::{
     format::{address::NetworkMode, direct_sync::DirectSync},
-    node::state::SyncedWorkspace,
+    node::state::{SyncSwitches, SyncedWorkspace},
     store::KeyProtection,
     transport::net::RelayStatus,
 };
@@ -124,16 +124,25 @@ fn draw_question(
 }
 
 fn draw_direct_switch(ui: &mut Ui, draft: &mut WayQuestion) {
+    // The relay that IT suggests probably needs a token, and invitations that are made without it never connect.
+    if draft.options.is_none() && suggested_sync().own_relay().is_some() {
+        draft.options = Some(DirectOptions::new(&SyncSwitches::default()));
+    }
     let title = direct_sync::title(
         draft.options.as_ref().map_or_else(|| suggested_sync().mode(), |it| it.mode),
     );
     let head = SwitchHead { icon: icon::GLOBE, title, is_on: !draft.is_direct_off, why_not: None };
     draft.is_direct_off ^= picker::switch_row(ui, &head, |ui| match &mut draft.options {
-        Some(options) if head.is_on => options.ui(ui),
+        Some(options) if head.is_on => {
+            if options.mode == NetworkMode::Relay && suggested_sync().own_relay().is_some() {
+                text::muted(ui, &network_mode::describe_suggested_sync());
+            }
+            options.ui(ui);
+        }
         Some(_) | None => {
             text::muted(ui, &network_mode::describe_suggested_sync());
             if head.is_on && Button::link(tr!("state-direct-options")).ui(ui).clicked() {
-                draft.options = Some(DirectOptions::new(None));
+                draft.options = Some(DirectOptions::new(&SyncSwitches::default()));
             }
         }
     });

@@ -64,7 +64,7 @@ fn draw_direct_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sy
         is_on: direct.mode() != NetworkMode::Off,
         why_not: why_not.as_deref(),
     };
-    let options = || SwitchDialog::Options(DirectOptions::new(Some(direct)));
+    let options = || SwitchDialog::Options(DirectOptions::new(&synced.sync.switches));
     let is_pressed = picker::switch_row(ui, &head, |ui| {
         let state = match direct {
             DirectSync::Off => tr!("state-mode-off").to_owned(),
