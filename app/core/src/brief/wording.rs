@@ -327,12 +327,7 @@ impl Wording<'_> {
         let scale = self.framework.scale_of(question)?;
         let position = scale.levels().position(|it| it.id == *level)?;
         let chosen = self.chosen_positions();
-        // An earlier agreement was made with that review's answers, whoever is silent today.
-        let is_teams_agreement = self.list.rated.is_some_and(|it| {
-            it.earlier_agreement(&question.id).is_some()
-                && !self.workspace.is_lead_judgement(it, &question.id)
-        });
-        let range = chosen.iter().min().zip(chosen.iter().max()).filter(|_| !is_teams_agreement);
+        let range = chosen.iter().min().zip(chosen.iter().max());
         if position >= scale.sufficient_position()
             || range.is_some_and(|(low, high)| !(*low..=*high).contains(&position))
             || self.list.rated.is_some_and(Review::is_imported)

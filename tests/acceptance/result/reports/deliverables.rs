@@ -284,7 +284,7 @@ fn the_report_lists_participants_and_every_value_with_its_whole() {
     }
     let report = export(&ana, "md", &[]);
     let row = |id: &str| report.lines().find(|it| it.starts_with(&format!("| {id} "))).unwrap();
-    assert_has(row("L1"), &["· Defined (3) ·"]);
+    assert_has(row("L1"), &["· Defined (3) |"]);
     assert_has(row("L2"), &["· Partial (2.5) |"]);
     assert_has(row("T7"), &["· Not applicable |"]);
     assert_has(row("M8"), &["· No answer that counts |"]);
@@ -309,7 +309,7 @@ fn the_report_lists_participants_and_every_value_with_its_whole() {
 }
 
 #[test]
-fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
+fn the_report_states_its_basis_and_marks_split_ratings() {
     let (folder, ana) = review_with_a_critic();
     ana.ok(&["answer", "M8", "3", "--for", "Paul", "--via", "interview"]);
     ana.ok(&["agree", "T3", "1", "--kind", "agreed", "--reason", "seen"]);
