@@ -68,12 +68,12 @@ impl Team {
         std::iter::once(&self.facilitator).chain(&self.colleagues)
     }
 
-    /// Syncs each colleague's device with the facilitator's, in turn.
+    /// Syncs each colleague's device with the facilitator's, all at once: a sync spends most of its time on making sure
+    /// that nothing more is coming.
     pub(super) async fn sync(&self) -> Result<(), DemoError> {
-        for device in &self.colleagues {
-            device.sync_with(&self.facilitator, self.workspace).await?;
-        }
-        Ok(())
+        let syncs =
+            self.colleagues.iter().map(|it| it.sync_with(&self.facilitator, self.workspace));
+        n0_future::try_join_all(syncs).await.map(drop)
     }
 
     /// Syncs, and stops all devices.
