@@ -6,7 +6,10 @@ mod notifier;
 
 use std::{cell::Cell, fs, io, pin::pin, sync::Arc, time::Duration};
 
-use muster_sync::node::{Pace, clock, state::NodeState};
+use muster_sync::{
+    node::{Pace, clock, state::NodeState},
+    store::FileLock,
+};
 use muster_system::{
     background::{BackgroundSync, Duty},
     machine_settings::MachineSettings,
@@ -22,6 +25,8 @@ use crate::{
     window::Window,
 };
 
+const LOCK_ATTEMPTS: usize = 10;
+const LOCK_PAUSE: Duration = Duration::from_millis(200);
 /// Time that an update gets to put the new program or settings file in place.
 const UPDATE_TIME: Duration = Duration::from_secs(5);
 /// Wait after the first fault. It doubles with each further one, because a locked keychain asks the user each time.
@@ -43,7 +48,7 @@ pub(super) async fn run(
     let duty = background.duty(clock::now());
     let is_signalled = Cell::new(false);
     if matches!(duty, Duty::Serve | Duty::Pause) {
-        let Some(_only_process) = background.lock_process()? else { return Ok(()) };
+        let Some(_only_process) = take_lock(&background).await? else { return Ok(()) };
         let mut pace = Pace::new(&data_dir);
         let end_of_duty =
             pace.wait_until(|| background.duty(clock::now()) != duty || is_outdated());
@@ -71,6 +76,18 @@ pub(super) async fn run(
         Duty::Serve | Duty::Pause | Duty::Yield => {}
     }
     Ok(())
+}
+
+/// Takes the lock of the one background process; `None` if another keeps it. A process that is ending, or one that only
+/// looks whether there is another, holds it for a moment.
+async fn take_lock(background: &BackgroundSync) -> io::Result<Option<FileLock>> {
+    for _ in 0..LOCK_ATTEMPTS {
+        if let Some(lock) = background.lock_process()? {
+            return Ok(Some(lock));
+        }
+        sleep(LOCK_PAUSE).await;
+    }
+    Ok(None)
 }
 
 /// The state that outlasts a turn at the data folder.
