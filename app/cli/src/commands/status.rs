@@ -27,10 +27,7 @@ use crate::{
     },
     session::{CliSession, ReviewContext},
     shared::{
-        answer::replies::note_unclear_lines,
-        late,
-        network::mode::{describe_left_behind, describe_relay_question},
-        safety,
+        answer::replies::note_unclear_lines, late, network::mode::describe_left_behind, safety,
     },
 };
 
@@ -60,13 +57,6 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
     };
     status.warnings.extend(synced.sync.read_only.iter().map(|why| format!("Read-only: {why}")));
     status.warnings.extend(describe_left_behind(&synced));
-    // A question that came up during this command is printed at its end.
-    let initial_state = session.initial_state();
-    let asked =
-        initial_state.workspaces.get(&workspace.id).and_then(|it| describe_relay_question(it));
-    status
-        .warnings
-        .extend(describe_relay_question(&synced).filter(|it| Some(it) == asked.as_ref()));
     if let Some(context) = &context {
         let review =
             ReviewStatus::new(&context.synced, &context.framework, &context.review, clock::now());
