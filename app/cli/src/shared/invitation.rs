@@ -1,10 +1,11 @@
 //! Invitations, roles and dimensions as arguments.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use muster_base::ids::NodeId;
 use muster_core::{people::join, text::i18n::tr};
+use muster_intake::mail::unpack::UnpackedFiles;
 use muster_model::{
     control::{ReviewState, op::Role},
     rights::refusal::Refusal,
@@ -82,6 +83,9 @@ pub(crate) fn read_ticket(given: &str) -> Result<Ticket, Failure> {
     }
     let path = Path::new(given);
     if path.is_file() {
+        // In a saved email, the invitation is an encoded attachment.
+        let unpacked = UnpackedFiles::read(&[path.to_owned()])?;
+        let path = unpacked.own.first().map_or(path, PathBuf::as_path);
         return find_ticket(&files::read_file(path, MAX_TICKET_FILE)?);
     }
     // An argument with a file extension is a mistyped path: a ticket has no dot, unless it is part of a link.
