@@ -21,7 +21,7 @@ use muster_scoring::answer::{Answer, AnswerValue};
 use muster_sync::{
     format::{
         address::NetworkMode,
-        direct_sync::{Consent, DirectSync},
+        direct_sync::{Consent, DirectSync, RelayMove},
     },
     node::state::{
         JoinStatus, SyncState, SyncedWorkspace,
@@ -153,6 +153,8 @@ fn nothing_is_promised_to_a_member_who_has_not_agreed_to_the_teams_new_relay() {
     ben.sync.mode = NetworkMode::Relay;
     ben.sync.relay_status = RelayStatus::Connected;
     ben.sync.switches.direct = Some(DirectSync::PublicRelays);
+    ben.sync.switches.relay_move =
+        Some(RelayMove { at: world.next_time(), from: Vec::new(), earlier_invites: [].into() });
     for consent in [None, Some(Consent::Given)] {
         ben.sync.switches.relay_consent = consent;
         let status = describe_delivery(&ben, &review, BackgroundState::On, world.next_time());

@@ -162,6 +162,7 @@ fn a_move_names_those_left_behind_and_only_an_owner_ends_it() {
 
     let (mut window, fake_node) = open_as(op::Role::Owner);
     press_anywhere(&mut window, "Turn off now");
+    assert!(shows_text(&window, "hasn't moved to the new relay"));
     assert!(fake_node.requested().is_empty());
     press(&mut window, "Turn off");
     assert!(fake_node.requested()[0].starts_with("EndRelayMove"));

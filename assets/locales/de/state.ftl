@@ -75,7 +75,7 @@ state-move-end = Jetzt ausschalten
 state-move-end-title = Das alte Relay für alle ausschalten?
 state-move-end-means = Wer es noch verwendet, braucht die Änderung dann per E-Mail. Offene Einladungen müssen Sie erneut senden.
 state-move-email = Änderung per E-Mail senden
-state-move-pending = Altes Relay noch nötig
+state-move-pending = Noch nicht alle gewechselt
 state-move-members = { $n ->
     [one] { $names } hat noch nicht zum neuen Relay gewechselt.
    *[other] { $names } haben noch nicht zum neuen Relay gewechselt.

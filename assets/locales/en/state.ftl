@@ -75,7 +75,7 @@ state-move-end = Turn off now
 state-move-end-title = Turn off the old relay for everyone?
 state-move-end-means = Colleagues who still use it then need the change by email. Open invitations have to be sent again.
 state-move-email = Email the change
-state-move-pending = Old relay still needed
+state-move-pending = Not everyone has moved
 state-move-members = { $n ->
     [one] { $names } hasn't moved to the new relay yet.
    *[other] { $names } haven't moved to the new relay yet.

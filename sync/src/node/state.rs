@@ -156,6 +156,13 @@ impl SyncedWorkspace {
         questions
     }
 
+    /// Returns the question about the team's new relay, if the team has moved and the user hasn't answered it.
+    pub fn move_question(&self) -> Option<SyncQuestion> {
+        let question =
+            self.sync_questions().into_iter().find(|it| matches!(it, SyncQuestion::Relay(_)));
+        question.filter(|_| self.sync.switches.relay_move.is_some())
+    }
+
     /// Returns the workspace with the names that members have in `review` (see [`muster_model::snapshot::Workspace::with_names_of`]).
     pub fn with_names_of(self: Arc<Self>, review: &Review) -> Arc<Self> {
         match self.workspace.with_names_of(review) {

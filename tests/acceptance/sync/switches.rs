@@ -95,6 +95,10 @@ fn a_member_follows_the_owner_and_is_asked_once_for_each_relay() {
 
     set(&["https://127.0.0.1:1"]);
     assert!(mode(ben) == "public" && is_asked(ben, "https://127.0.0.1:1"));
+    for command in ["status", "questions"] {
+        let said = ben.run(&["--offline", command]).err;
+        assert!(said.contains("`muster config relay https://127.0.0.1:1`"), "{command}: {said}");
+    }
     assert_eq!(ben.run(&["config", "relay", "public"]).code, 3, "it has changed since");
     assert!(is_asked(ben, "https://127.0.0.1:1"));
     ben.ok(&["config", "relay", "none"]);
@@ -137,7 +141,6 @@ fn those_at_the_old_relay_are_named_and_an_email_brings_them_the_new_one() {
     ben.ok(&["--offline", "import", written["files"][0]["file"].as_str().unwrap()]);
     assert!(is_asked(ben, "https://127.0.0.1:1"));
     assert_eq!(old_relay(ben), "public");
-    assert!(ben.ok(&["--offline", "status"]).contains("To agree, run `muster config relay https"));
 
     assert_eq!(ben.run(&["--offline", "config", "old-relay", "none"]).code, 1);
     let asked = ana.run(&["--offline", "config", "old-relay", "none"]);

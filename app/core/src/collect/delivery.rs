@@ -212,9 +212,7 @@ fn why_stuck(
         tr!("delivery-send-folder", name = facilitator)
     } else if sync.mode == NetworkMode::Off {
         tr!("delivery-no-sync", name = facilitator)
-    } else if synced.sync_questions().iter().any(|it| matches!(it, SyncQuestion::Relay(_)))
-        && sync.mode.uses_relay()
-    {
+    } else if synced.move_question().is_some() {
         // The old relay may still work, but an owner can end that without this device learning of it.
         tr!("delivery-other-relay").to_owned()
     } else if let Some(restriction) = describe_closed_relay(sync) {

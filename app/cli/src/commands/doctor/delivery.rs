@@ -7,12 +7,16 @@ use muster_system::{
 };
 
 use super::{HealthFinding, bad_finding, good_finding};
-use crate::{output::delivery, session::CliSession};
+use crate::{output::delivery, session::CliSession, shared::network::mode::describe_move_question};
 
 /// Says where the user's answers are, in the words of `muster status`.
 pub(super) fn check_answers(session: &CliSession) -> Vec<HealthFinding> {
     let mut findings = Vec::new();
     for synced in session.node_state().workspaces.values() {
+        if let Some(question) = describe_move_question(synced) {
+            let text = format!("“{}” has moved to another relay", synced.workspace.name);
+            findings.push(bad_finding("delivery", text).with_remedy(question));
+        }
         for review in synced.workspace.current_reviews() {
             let Some(status) = delivery::describe(synced, review, session.background()) else {
                 continue;

@@ -24,10 +24,9 @@ pub(crate) fn print_questions(session: &CliSession, out: &mut CliOutput) -> Resu
     describe_left_behind(&synced).iter().try_for_each(|it| out.note(it))
 }
 
-/// Asks for the user's consent to the team's relay, if that is missing. The background process can't ask.
-pub(crate) fn describe_relay_question(synced: &SyncedWorkspace) -> Option<String> {
-    let questions = synced.sync_questions();
-    questions.iter().find(|it| matches!(it, SyncQuestion::Relay(_))).map(describe_question)
+/// Asks for the user's consent to the team's new relay, if that is missing.
+pub(crate) fn describe_move_question(synced: &SyncedWorkspace) -> Option<String> {
+    synced.move_question().as_ref().map(describe_question)
 }
 
 /// Names the people who haven't followed the team to its new relay, with the remedies.
@@ -43,7 +42,8 @@ pub(crate) fn describe_left_behind(synced: &SyncedWorkspace) -> Vec<String> {
     sentences
 }
 
-/// Prints the questions that came up during this command, so that each is asked once.
+/// Prints the questions that came up during this command, so that each is asked once. Only that about a new relay is
+/// repeated, because the user would otherwise be cut off without knowing the cure.
 pub(crate) fn print_new_questions(
     session: &CliSession,
     out: &mut CliOutput,
@@ -51,7 +51,9 @@ pub(crate) fn print_new_questions(
     let before = session.initial_state();
     for (id, synced) in &session.node_state().workspaces {
         let asked = before.workspaces.get(id).map(|it| it.sync_questions()).unwrap_or_default();
-        for question in synced.sync_questions().iter().filter(|it| !asked.contains(it)) {
+        let repeated = synced.move_question();
+        let is_due = |it: &&SyncQuestion| !asked.contains(it) || repeated.as_ref() == Some(it);
+        for question in synced.sync_questions().iter().filter(is_due) {
             out.note(describe_question(question))?;
         }
     }

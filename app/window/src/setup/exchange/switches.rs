@@ -34,7 +34,7 @@ use crate::{
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        layout,
+        feedback, layout,
         picker::{self, SwitchHead},
         text,
     },
@@ -180,6 +180,11 @@ pub(super) fn draw_dialog(
     };
     let result = dialog::show(ui, title, 520.0, |ui| {
         dialog::head(ui, title, about);
+        if matches!(open, SwitchDialog::OldRelayOff)
+            && let Some(names) = LeftBehind::new(synced, cx.now).describe_members(synced)
+        {
+            feedback::warning_card(ui, &names, "");
+        }
         let SwitchDialog::Options(options) = open else {
             return dialog::confirm(ui, Button::danger(tr!("state-turn-off")));
         };
