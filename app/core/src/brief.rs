@@ -58,7 +58,7 @@ pub use self::{
         BriefCheck, Essential, describe_check_reason, describe_standing_judgement, listed_checks,
         method_label,
     },
-    explanation::{ChecklistItem, Explanation, Step, UnratedQuestion},
+    explanation::{ChecklistItem, Explanation, Step, UnratedQuestion, missing_ratings},
     findings::{GapAdvice, Strength, describe_done_actions},
     fix_title::suggest_fix,
     headline::{describe_headline, preview_headline},

@@ -38,7 +38,7 @@ use muster_sync::node::state::SyncedWorkspace;
 use muster_system::{background::BackgroundState, local_time};
 
 use crate::{
-    brief::Brief,
+    brief::{UnratedQuestion, missing_ratings},
     collect::{
         contact::ContactStatus,
         delivery::{self, EmailOffer},
@@ -438,8 +438,8 @@ impl Site<'_> {
         };
         // While answers are hidden, no result says what it lacks.
         let is_visible = workspace.reading(review) == Ok(Reading::Shared);
-        let brief = if is_visible { Brief::current(workspace, review) } else { None };
-        match brief.and_then(|it| self.find_rating(&it)) {
+        let missing = if is_visible { missing_ratings(workspace, review) } else { None };
+        match missing.and_then(|it| self.find_rating(&it)) {
             Some(step) if matches!(&step, NextStep::Rate { question, .. } if is_own(question)) => {
                 step
             }
@@ -447,8 +447,12 @@ impl Site<'_> {
         }
     }
 
-    fn find_rating(&self, brief: &Brief) -> Option<NextStep> {
-        let unrated = brief.explanation.next_to_rate(self.review.state)?;
+    /// Returns the step that rates one of the `missing` questions. While answers can still arrive, only an essential that
+    /// alone keeps the tier open is one.
+    fn find_rating(&self, missing: &[UnratedQuestion]) -> Option<NextStep> {
+        let deciding = missing.iter().find(|it| it.decides_tier);
+        let unrated =
+            deciding.or(missing.first().filter(|_| self.review.state != ReviewState::Open))?;
         let page = navigation::rating_page(self.workspace, self.review)?;
         Some(NextStep::Rate {
             question: unrated.question.clone(),
@@ -542,21 +546,20 @@ impl Site<'_> {
         if workspace.reading(review).is_err() {
             return NextStep::WaitForOthers(None);
         }
-        let brief = Brief::current(workspace, review);
+        let missing = missing_ratings(workspace, review);
         let undecided = match review.state {
             ReviewState::Revealed => discussion::count_undecided(workspace, review),
             ReviewState::Open | ReviewState::Closed => 0,
         };
         // Discuss begins with what is unrated, so a single question is named only if it decides the tier, or was passed over.
-        let decides_tier =
-            brief.iter().flat_map(|it| &it.explanation.unrated).any(|it| it.decides_tier);
+        let decides_tier = missing.iter().flatten().any(|it| it.decides_tier);
         if undecided > 0 && !decides_tier {
             return NextStep::Discuss(undecided);
         }
-        if let Some(step) = brief.as_ref().and_then(|it| self.find_rating(it)) {
+        if let Some(step) = missing.as_ref().and_then(|it| self.find_rating(it)) {
             return step;
         }
-        if !brief.is_some_and(|it| it.has_result()) {
+        if missing.is_some() {
             // A signature would state nothing. Either a person alone has said “Don't know” too often, or every question
             // is rated and the framework wants more respondents.
             return NextStep::AddPeople;

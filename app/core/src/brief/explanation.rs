@@ -7,7 +7,7 @@ mod conditions;
 use std::cmp::Reverse;
 
 use muster_base::{exact::Exact, ids::NodeId};
-use muster_model::{control::ReviewState, snapshot::basis::deciding_essentials};
+use muster_model::snapshot::{Review, Workspace, basis::deciding_essentials};
 use muster_scoring::{
     advice::{QuestionStanding, find_standing, gaps, steps::steps_to_rung},
     framework::{Framework, HeadlineField, Node},
@@ -101,13 +101,32 @@ impl Explanation {
         };
         Self { figures: dimension::list_figures(now, None), ..explanation }
     }
+}
 
-    /// Returns the question whose rating is the next step in a review in this state. While answers can still arrive, only
-    /// an essential that alone keeps the tier open is one.
-    pub fn next_to_rate(&self, state: ReviewState) -> Option<&UnratedQuestion> {
-        let deciding = self.unrated.iter().find(|it| it.decides_tier);
-        deciding.or(self.unrated.first().filter(|_| state != ReviewState::Open))
-    }
+/// Returns the unrated questions of a review that has no result, the most important first; `None` if it has a result.
+///
+/// It is much cheaper than a whole [`Brief`](super::Brief).
+pub fn missing_ratings(workspace: &Workspace, review: &Review) -> Option<Vec<UnratedQuestion>> {
+    let Some(now) = ScoredReview::new(workspace, review) else { return Some(Vec::new()) };
+    (!headline::has_result(now)).then(|| list_unrated(now))
+}
+
+fn list_unrated(now: ScoredReview<'_>) -> Vec<UnratedQuestion> {
+    let ScoredReview { framework, outcome, .. } = now;
+    let deciding = deciding_essentials(framework, outcome);
+    let mut questions = framework.questions();
+    questions.retain(|it| it.scale.is_some() && is_unrated(now, it));
+    questions.sort_by_key(|it| framework.place_by_priority(&it.id));
+    let describe = |question: &Node| UnratedQuestion {
+        question: question.id.clone(),
+        title: framework.short_title(question).to_owned(),
+        decides_tier: deciding.iter().any(|it| it.id == question.id),
+    };
+    questions.into_iter().map(describe).collect()
+}
+
+fn is_unrated(now: ScoredReview<'_>, question: &Node) -> bool {
+    now.outcome.questions.get(&question.id).is_some_and(|it| it.value == QuestionValue::Blank)
 }
 
 struct Explainer<'a> {
@@ -117,17 +136,7 @@ struct Explainer<'a> {
 
 impl Explainer<'_> {
     fn without_result(&self) -> Explanation {
-        let ScoredReview { framework, outcome, .. } = self.now;
-        let deciding = deciding_essentials(framework, outcome);
-        let mut questions = framework.questions();
-        questions.retain(|it| it.scale.is_some() && self.is_unrated(it));
-        questions.sort_by_key(|it| framework.place_by_priority(&it.id));
-        let describe = |question: &Node| UnratedQuestion {
-            question: question.id.clone(),
-            title: framework.short_title(question).to_owned(),
-            decides_tier: deciding.iter().any(|it| it.id == question.id),
-        };
-        let unrated: Vec<_> = questions.into_iter().map(describe).collect();
+        let unrated = list_unrated(self.now);
         Explanation {
             checklist_heading: tr!("why-ratings").to_owned(),
             checklist: conditions::count_ratings(self.now, self.ranked),
@@ -135,11 +144,6 @@ impl Explainer<'_> {
             unrated,
             ..Explanation::default()
         }
-    }
-
-    fn is_unrated(&self, question: &Node) -> bool {
-        let outcome = self.now.outcome.questions.get(&question.id);
-        outcome.is_some_and(|it| it.value == QuestionValue::Blank)
     }
 
     fn without_tier(&self) -> Explanation {
@@ -326,7 +330,7 @@ impl Explainer<'_> {
             let required = next_rungs.iter().filter(|it| it.node.is_none());
             let mut subjects: Vec<&Node> =
                 required.flat_map(|it| &it.questions).filter_map(|it| framework.node(it)).collect();
-            subjects.retain(|it| !self.is_unrated(it));
+            subjects.retain(|it| !is_unrated(self.now, it));
             if subjects.len() > MAX_NAMED {
                 subjects = dimensions_of(framework, subjects.iter().map(|it| &it.id));
             }
