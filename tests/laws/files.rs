@@ -162,10 +162,16 @@ impl Files {
         }
         let [done, dropped, overdue, later] = covered.count_tasks();
         let counts = format!(": {done} done, {dropped} dropped, {} open.", overdue + later);
-        assert_has(&self.report, &counts);
-        let (_, plan) = self.report.split_once(&counts).unwrap();
-        assert_eq!(plan.starts_with(&format!(" {overdue} overdue")), overdue > 0, "law 4");
-        assert_has(plan, &covered.total());
+        let plan = if let Some((_, plan)) = self.report.split_once(&counts) {
+            assert_eq!(plan.starts_with(&format!(" {overdue} overdue")), overdue > 0, "law 4");
+            assert_has(plan, &covered.total());
+            plan
+        } else {
+            // The counts open the steps of the roadmap, so they are missing only if it has none.
+            let has_steps = self.section("Roadmap").contains("| Severity |");
+            assert!(overdue + later == 0 && !has_steps, "law 4: “{counts}”: {}", self.report);
+            &self.report
+        };
         for task in &covered.tasks {
             let has_task = |line: &&str| {
                 line.split("| ").any(|cell| cell.starts_with(&format!("{} ", task.title)))
@@ -179,7 +185,8 @@ impl Files {
                 assert_has(row, day);
                 rest = rest.replace(day, "");
             }
-            assert!(!rest.contains(" 20"), "law 5: the day of a tick: {row}");
+            let is_year = |word: &str| word.len() == 4 && word.starts_with("20");
+            assert!(!rest.split(' ').any(is_year), "law 5: the day of a tick: {row}");
             for cost in first.cost.iter().chain(&task.cost) {
                 assert_has(row, &format_money(cost));
             }
