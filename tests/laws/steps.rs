@@ -64,6 +64,8 @@ struct Team {
     serial: u8,
     /// One in this many answers is “Don't know”.
     ignorance: usize,
+    /// Whether every answer reaches the expected level. Only then can one unrated essential keep the tier open.
+    is_mature: bool,
     /// The steps that occurred.
     seen: BTreeSet<String>,
 }
@@ -82,6 +84,7 @@ impl Team {
             handouts: BTreeMap::new(),
             serial: 0,
             ignorance: if seed % 3 == 1 { 2 } else { 8 },
+            is_mature: seed % 10 == 9,
             seen: BTreeSet::new(),
         }
     }
@@ -161,7 +164,8 @@ impl Team {
     fn draw_level(&mut self, question: &NodeId) -> AnswerValue {
         let scale = self.framework.scale_of(self.framework.node(question).unwrap()).unwrap();
         let levels: Vec<_> = scale.numbered_levels().map(|(_, it)| it.id.clone()).collect();
-        AnswerValue::Option(levels[self.rng.below(3)].clone())
+        let position = if self.is_mature { 2 } else { self.rng.below(3) };
+        AnswerValue::Option(levels[position].clone())
     }
 
     fn write_to(&mut self, name: &str, review: &Review, members: &[MemberId], event: ContactEvent) {
