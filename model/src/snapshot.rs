@@ -432,6 +432,18 @@ impl Review {
         self.with_closing_question(framework, assigned.unwrap_or_default())
     }
 
+    /// Returns whether [`Self::questions_of`] lists `question`, without making that list.
+    fn is_asked_of(&self, framework: &Framework, member: MemberId, question: &NodeId) -> bool {
+        // Everyone with any question gets this one, so it depends on all the others.
+        if framework.is_closing_question(question) {
+            return self.questions_of(framework, member).iter().any(|it| it.id == *question);
+        }
+        let Some(assigned) = self.assignments.get(&member) else { return false };
+        let Some(node) = framework.node(question) else { return false };
+        framework.is_covered_by(question, assigned)
+            && !self.settings.asked_among(framework, vec![node]).is_empty()
+    }
+
     /// Returns the asked ones of a person's `assigned` questions, followed by the one that all people get.
     fn with_closing_question<'a>(
         &self,

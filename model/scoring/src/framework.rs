@@ -168,6 +168,20 @@ impl Framework {
         self.paths.get(id)?.len().checked_sub(1)
     }
 
+    /// Returns whether the node called `id` is one of `nodes`, or below one of them.
+    pub fn is_covered_by(&self, id: &NodeId, nodes: &BTreeSet<NodeId>) -> bool {
+        let Some(path) = self.paths.get(id) else { return false };
+        let mut siblings = self.dimensions();
+        for position in path {
+            let Some(node) = siblings.get(*position) else { return false };
+            if nodes.contains(&node.id) {
+                return true;
+            }
+            siblings = &node.children;
+        }
+        false
+    }
+
     /// Returns the top-level nodes: the dimensions.
     pub fn dimensions(&self) -> &[Node] {
         &self.pack.nodes

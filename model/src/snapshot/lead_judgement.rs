@@ -108,7 +108,7 @@ impl Review {
         let is_assigned = self.inputs.as_ref().is_some_and(|it| it.assigned.contains(question));
         is_assigned
             && self.has_role(member, &[Role::Facilitator, Role::Owner])
-            && self.questions_of(framework, member).iter().all(|it| it.id != *question)
+            && !self.is_asked_of(framework, member, question)
     }
 
     /// Returns the leads who have answered `question` although it was asked only of others.
