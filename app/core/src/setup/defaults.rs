@@ -15,7 +15,7 @@ use muster_model::{
     series::{CreateAssessment, Migrate},
     snapshot::{Review, Workspace, estimate::SHORT_FORM},
 };
-use muster_scoring::framework::{Framework, shipped_edition, shipped_framework};
+use muster_scoring::framework::{Framework, shipped_framework};
 
 use crate::text::i18n::tr;
 
@@ -59,9 +59,7 @@ pub fn next_edition(used: &Arc<Framework>) -> Arc<Framework> {
 
 /// Returns the [next edition](next_edition) if it differs from `used`.
 pub(crate) fn newer_edition(used: &Framework) -> Option<Arc<Framework>> {
-    let id = used.pack().id.as_str();
-    let newest = shipped_framework(id).filter(|it| it.hash() != used.hash())?;
-    shipped_edition(id, used.hash()).map(|_| newest)
+    if used.is_earlier_edition() { shipped_framework(used.pack().id.as_str()) } else { None }
 }
 
 /// Returns the assessment of the next review of `site`, with the [next edition](next_edition) of its framework.

@@ -24,6 +24,12 @@ struct ShippedPack {
     parsed: OnceLock<Option<Arc<Framework>>>,
 }
 
+struct EarlierEdition {
+    /// Version, as in the file. It tells most frameworks from this edition without parsing it.
+    version: &'static str,
+    pack: ShippedPack,
+}
+
 macro_rules! pack {
     ($id:literal, $file:literal) => {
         ShippedPack {
@@ -54,11 +60,23 @@ static PACKS: [ShippedPack; 13] = [
 
 /// The editions of earlier releases. Their invitations name them without including them, and their teams move on from
 /// them.
-static EARLIER_EDITIONS: [ShippedPack; 4] = [
-    pack!("five-dimensions", "../editions/five-dimensions-1.2.yaml"),
-    pack!("five-dimensions", "../editions/five-dimensions-1.1.yaml"),
-    pack!("it-security", "../editions/it-security-1.1.yaml"),
-    pack!("nist-csf-2.0", "../editions/nist-csf-2-1.1.yaml"),
+static EARLIER_EDITIONS: [EarlierEdition; 4] = [
+    EarlierEdition {
+        version: "1.2",
+        pack: pack!("five-dimensions", "../editions/five-dimensions-1.2.yaml"),
+    },
+    EarlierEdition {
+        version: "1.1",
+        pack: pack!("five-dimensions", "../editions/five-dimensions-1.1.yaml"),
+    },
+    EarlierEdition {
+        version: "1.1",
+        pack: pack!("it-security", "../editions/it-security-1.1.yaml"),
+    },
+    EarlierEdition {
+        version: "1.1",
+        pack: pack!("nist-csf-2.0", "../editions/nist-csf-2-1.1.yaml"),
+    },
 ];
 
 impl ShippedPack {
@@ -80,15 +98,29 @@ pub fn shipped_framework(id: &str) -> Option<Arc<Framework>> {
 
 /// Returns the edition of the shipped framework `id` that has `hash`, which may be that of an earlier release.
 pub fn shipped_edition(id: &str, hash: FrameworkHash) -> Option<Arc<Framework>> {
-    let editions = PACKS.iter().chain(&EARLIER_EDITIONS).filter(|it| it.id == id);
+    let editions = all_editions().filter(|it| it.id == id);
     editions.filter_map(ShippedPack::framework).find(|it| it.hash() == hash)
 }
 
+fn all_editions() -> impl Iterator<Item = &'static ShippedPack> {
+    PACKS.iter().chain(EARLIER_EDITIONS.iter().map(|it| &it.pack))
+}
+
 impl Framework {
+    /// Returns whether an earlier release shipped exactly this framework, and this one has a newer edition.
+    pub fn is_earlier_edition(&self) -> bool {
+        let pack = self.pack();
+        EARLIER_EDITIONS
+            .iter()
+            .filter(|it| it.pack.id == pack.id.as_str() && it.version == pack.version)
+            .filter_map(|it| it.pack.framework())
+            .any(|it| it.hash() == self.hash())
+    }
+
     /// Returns whether `name` is the id or reference of a question that only an earlier shipped edition has.
     pub fn is_retired_question(&self, name: &str) -> bool {
-        let editions = EARLIER_EDITIONS.iter().filter(|it| it.id == self.pack().id.as_str());
-        editions.filter_map(ShippedPack::framework).any(|earlier| {
+        let editions = EARLIER_EDITIONS.iter().filter(|it| it.pack.id == self.pack().id.as_str());
+        editions.filter_map(|it| it.pack.framework()).any(|earlier| {
             let mut retired =
                 earlier.questions().into_iter().filter(|it| self.node(&it.id).is_none());
             retired.any(|it| it.id.as_str() == name || it.reference == name)
@@ -102,9 +134,18 @@ mod tests {
 
     #[test]
     fn every_shipped_pack_is_valid() {
-        for pack in PACKS.iter().chain(&EARLIER_EDITIONS) {
+        for pack in all_editions() {
             let problems = Framework::parse(pack.bytes, pack.file).err();
             assert!(problems.is_none(), "{}: {problems:#?}", pack.file);
         }
+    }
+
+    #[test]
+    fn only_the_editions_of_earlier_releases_count_as_earlier() {
+        for edition in &EARLIER_EDITIONS {
+            let framework = edition.pack.framework().unwrap();
+            assert!(framework.is_earlier_edition(), "{}", edition.pack.file);
+        }
+        assert!(shipped_frameworks().iter().all(|it| !it.is_earlier_edition()));
     }
 }
