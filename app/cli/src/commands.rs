@@ -38,7 +38,7 @@ pub(crate) mod verify;
 use crate::{
     arguments::global::NetworkNeed,
     output::{CliOutput, failure::Failure},
-    session::CliSession,
+    session::{CliSession, WorkspaceChoice},
     shared::{network::automatic::Search, next_step::LastStep},
 };
 
@@ -113,13 +113,20 @@ impl DataCommand {
             )
     }
 
-    /// Returns whether the command concerns other workspaces than the one that `--org` names.
-    pub(crate) fn needs_all_workspaces(&self) -> bool {
+    /// Returns the workspaces to open for the command. `named` is the value of `--org`.
+    pub(crate) fn workspaces_to_open<'a>(&self, named: Option<&'a str>) -> WorkspaceChoice<'a> {
         use org::Command::{Continue, Delete, List};
-        matches!(
+        if matches!(self, Self::Framework(command) if command.names_shipped()) {
+            return WorkspaceChoice::Nothing;
+        }
+        let concerns_others = matches!(
             self,
             Self::Join(_) | Self::Restore(_) | Self::Org(List(_) | Continue(_) | Delete(_))
-        )
+        );
+        match named {
+            Some(name) if !concerns_others => WorkspaceChoice::Named(name),
+            Some(_) | None => WorkspaceChoice::All,
+        }
     }
 
     /// Returns whether the command reads or sends shared state, and so syncs briefly before and after its work.

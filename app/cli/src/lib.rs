@@ -252,8 +252,8 @@ async fn run_data_command(
 ) -> Result<(), Failure> {
     let _turn =
         if command.needs_turn() { Some(Turn::for_foreground(&globals.data_dir()?)) } else { None };
-    let only = globals.workspace.as_deref().filter(|_| !command.needs_all_workspaces());
-    let session = CliSession::open(globals, command.network_need(), only).await?;
+    let workspaces = command.workspaces_to_open(globals.workspace.as_deref());
+    let session = CliSession::open(globals, command.network_need(), workspaces).await?;
     let mut result = run_in_session(command, &session, out).await;
     if session.node().has_load_failed().await {
         result = Err(Failure::failed(

@@ -263,20 +263,22 @@ pub(super) fn ask_to_read_early(workspace: &Workspace, review: &Review) -> Resul
 }
 
 impl CliSession {
-    /// Opens the workspace that `only` names, or else all of them, and reads their folders.
+    /// Opens `workspaces`, and reads their folders.
     pub(super) async fn open(
         globals: &GlobalOptions,
         need: NetworkNeed,
-        only: Option<&str>,
+        workspaces: WorkspaceChoice<'_>,
     ) -> Result<Self, Failure> {
         let options = globals.node_options(need)?;
         let data_dir = options.data_dir.clone();
         let node = node::start_on_demand(options)?;
-        if let Err(failure) = unlock_workspaces(&node, globals).await {
+        if workspaces != WorkspaceChoice::Nothing
+            && let Err(failure) = unlock_workspaces(&node, globals).await
+        {
             node.stop().await;
             return Err(failure);
         }
-        load_workspaces(&node, only).await?;
+        load_workspaces(&node, workspaces).await?;
         let initial_state = Arc::clone(&node.watch_state().borrow());
         node.read_folders().await;
         Ok(Self {
@@ -585,16 +587,29 @@ pub(super) fn confirm_cautions(
     Err(Failure::decision(first.headline, lines.join(separator)))
 }
 
-/// Reads the log of the workspace that `only` names. If it names none or several, reads all, so that the error can list them.
-async fn load_workspaces(node: &NodeHandle, only: Option<&str>) -> Result<(), Failure> {
-    if let Some(wanted) = only
-        && let Some(id) = find::workspace_id(node.workspace_names().await?, wanted)
-    {
-        node.load(id).await?;
-        if find::workspace(&node.watch_state().borrow(), only).is_ok_and(|it| it.workspace.id == id)
-        {
-            return Ok(());
+/// The workspaces whose logs a command reads.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum WorkspaceChoice<'a> {
+    Nothing,
+    /// The one with this name or id.
+    Named(&'a str),
+    All,
+}
+
+async fn load_workspaces(node: &NodeHandle, choice: WorkspaceChoice<'_>) -> Result<(), Failure> {
+    match choice {
+        WorkspaceChoice::Nothing => return Ok(()),
+        WorkspaceChoice::Named(name) => {
+            if let Some(id) = find::workspace_id(node.workspace_names().await?, name) {
+                node.load(id).await?;
+                let found = find::workspace(&node.watch_state().borrow(), Some(name));
+                if found.is_ok_and(|it| it.workspace.id == id) {
+                    return Ok(());
+                }
+            }
+            // The name fits none or several, and the error has to list them all.
         }
+        WorkspaceChoice::All => {}
     }
     Ok(node.load_all().await?)
 }

@@ -225,3 +225,22 @@ fn an_existing_file_in_place_of_a_command_is_opened() {
     assert_eq!(parsed(&["join", "--me", "Ben"]).unwrap().file, None);
     assert!(parsed(&["member"]).is_err(), "there is a command");
 }
+
+#[test]
+fn a_command_opens_only_the_organisations_that_it_needs() {
+    use crate::session::WorkspaceChoice::{All, Named, Nothing};
+    for (line, expected) in [
+        ("muster framework show nis2", Nothing),
+        ("muster framework export nis2 nis2.yaml", Nothing),
+        ("muster framework show our-own", Named("Harbour")),
+        ("muster framework show", Named("Harbour")),
+        ("muster result", Named("Harbour")),
+        ("muster org list", All),
+    ] {
+        let words: Vec<_> = line.split(' ').map(Into::into).collect();
+        let Some(crate::CliCommand::Data(command)) = parse(&words).unwrap().command else {
+            panic!("{line} needs no data folder");
+        };
+        assert_eq!(command.workspaces_to_open(Some("Harbour")), expected, "{line}");
+    }
+}

@@ -35,7 +35,7 @@ use crate::{
         global::{GlobalOptions, NetworkNeed},
     },
     output::{CliOutput, failure::Failure},
-    session::CliSession,
+    session::{CliSession, WorkspaceChoice},
 };
 
 /// Size of the file that tests whether the data directory can be written, in bytes: as much as a few answers.
@@ -100,7 +100,7 @@ pub(crate) async fn run(
     let mut node_state = Arc::default();
     // If the data directory can't be written, that is a finding already, and workspaces can't be opened.
     if findings.iter().all(|it| it.ok) {
-        match CliSession::open(globals, NetworkNeed::NoNetwork, None).await {
+        match CliSession::open(globals, NetworkNeed::NoNetwork, WorkspaceChoice::All).await {
             Ok(session) => {
                 let trials = folders::try_restores(&session).await;
                 findings.extend(check_workspaces(&session));

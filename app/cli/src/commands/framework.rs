@@ -6,6 +6,8 @@ mod import;
 mod list;
 mod show;
 
+use muster_scoring::framework::shipped_framework;
+
 use crate::{
     output::{CliOutput, failure::Failure},
     session::CliSession,
@@ -21,6 +23,16 @@ pub(crate) enum Command {
 }
 
 impl Command {
+    /// Returns whether the command names a built-in framework, for which no organisation has to be opened.
+    pub(crate) fn names_shipped(&self) -> bool {
+        let name = match self {
+            Self::Show(args) => args.framework.as_deref(),
+            Self::Export(args) => Some(args.framework.as_str()),
+            Self::List(_) | Self::Check(_) | Self::Import(_) => None,
+        };
+        name.and_then(shipped_framework).is_some()
+    }
+
     pub(crate) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
         match self {
             Self::List(_) => list::run(session, out),

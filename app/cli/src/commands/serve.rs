@@ -23,7 +23,7 @@ use serde_json::json;
 use crate::{
     arguments::global::{GlobalOptions, NetworkNeed},
     output::{CliOutput, failure::Failure, folder},
-    session::CliSession,
+    session::{CliSession, WorkspaceChoice},
     shared::network::{explain_missing_relay, mode::print_questions, wait_for_relay},
     window::Window,
 };
@@ -94,8 +94,9 @@ async fn take_turns(
                 () = &mut end => return Ok(()),
             }
         };
-        let session =
-            CliSession::open(globals, NetworkNeed::Network, globals.workspace.as_deref()).await?;
+        let named = globals.workspace.as_deref();
+        let workspaces = named.map_or(WorkspaceChoice::All, WorkspaceChoice::Named);
+        let session = CliSession::open(globals, NetworkNeed::Network, workspaces).await?;
         let ending = tokio::select! {
             result = work(&session, start, out) => result,
             () = pace.wait_until(|| is_foreground_active(&data_dir)) => Ok(TurnEnd::Paused),

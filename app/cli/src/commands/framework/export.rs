@@ -15,7 +15,7 @@ use crate::{
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Id or title
-    framework: String,
+    pub(super) framework: String,
     /// File to write: .yaml or .json
     file: PathBuf,
     /// Overwrite the file if it exists

@@ -12,7 +12,7 @@ use crate::{
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Id, title or file [default: that of the review]
-    framework: Option<String>,
+    pub(super) framework: Option<String>,
 }
 
 pub(super) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
