@@ -92,14 +92,26 @@ impl DemoDevice {
         self.node.commit(id, changeset).await.map(drop).map_err(failed)
     }
 
-    /// Connects with `other`, and exchanges changes until both have the same.
+    /// Begins to connect with `other`.
+    pub(super) async fn dial(&self, other: &Self, id: WorkspaceId) -> Result<(), DemoError> {
+        let address = other.run(async |node| node.address(id).await).await?;
+        self.run(async |node| node.dial(id, address).await).await
+    }
+
+    /// Returns whether `other` has reported that it has the same changes as this device has now.
+    pub(super) fn is_level_with(&self, other: &Self, id: WorkspaceId) -> Result<bool, DemoError> {
+        let device = other.workspace(id)?.device;
+        let synced = self.synced_workspace(id)?;
+        Ok(synced.sync.peers.get(&device).is_some_and(|it| it.has_everything))
+    }
+
+    /// Connects with `other`, and exchanges changes and receipts until the connection is quiet.
     pub(super) async fn sync_with(
         &self,
         other: &Self,
         id: WorkspaceId,
     ) -> Result<SyncSummary, DemoError> {
-        let address = other.run(async |node| node.address(id).await).await?;
-        self.run(async |node| node.dial(id, address).await).await?;
+        self.dial(other, id).await?;
         let summary = self.run(async |node| node.sync_until_idle(id, 60_000).await).await?;
         if summary.idle && summary.reached.contains(&other.workspace(id)?.device) {
             return Ok(summary);
@@ -112,9 +124,12 @@ impl DemoDevice {
 
     /// Returns this device's snapshot of the workspace.
     pub(super) fn workspace(&self, id: WorkspaceId) -> Result<Arc<Workspace>, DemoError> {
-        let synced: Option<Arc<SyncedWorkspace>> =
-            self.node.watch_state().borrow().workspaces.get(&id).cloned();
-        synced.map(|it| Arc::clone(&it.workspace)).ok_or_else(|| {
+        Ok(Arc::clone(&self.synced_workspace(id)?.workspace))
+    }
+
+    fn synced_workspace(&self, id: WorkspaceId) -> Result<Arc<SyncedWorkspace>, DemoError> {
+        let synced = self.node.watch_state().borrow().workspaces.get(&id).cloned();
+        synced.ok_or_else(|| {
             DemoError::Missing(format!("the organisation on {}", self.person.device))
         })
     }

@@ -75,9 +75,8 @@ pub(super) async fn play_all(
     );
     conclusions::edit_finding_offline(dir, workspace).await?;
     let team = Team::start(dir, workspace).await?;
-    // The first sync brings Jonas's edit to Mara, and the second to the others.
     team.sync().await?;
-    team.sync().await?;
+    team.exchange_receipts().await?;
 
     report_step("6. Each device computes the result from its own copy.");
     let devices =

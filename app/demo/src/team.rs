@@ -1,6 +1,10 @@
 //! The four devices of the example, all online.
 
-use std::{collections::BTreeSet, path::Path};
+use std::{
+    collections::BTreeSet,
+    path::Path,
+    time::{Duration, Instant},
+};
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{setup::defaults, setup::example};
@@ -22,6 +26,10 @@ use super::{
     content::{ASSESSMENT, DemoPerson, PEOPLE, SCOPE},
     device::{DemoDevice, DemoNetwork, find_member},
 };
+
+/// Longest time that a sync may take.
+const SYNC_LIMIT: Duration = Duration::from_mins(1);
+const CHECK_INTERVAL: Duration = Duration::from_millis(10);
 
 /// The running devices.
 pub(super) struct Team {
@@ -68,9 +76,40 @@ impl Team {
         std::iter::once(&self.facilitator).chain(&self.colleagues)
     }
 
-    /// Syncs each colleague's device with the facilitator's, all at once: a sync spends most of its time on making sure
-    /// that nothing more is coming.
+    /// Syncs until all devices have the same changes.
+    ///
+    /// `muster sync` knows only its own device, and has to wait until the connection falls silent. Here the state of both
+    /// ends is at hand.
     pub(super) async fn sync(&self) -> Result<(), DemoError> {
+        for colleague in &self.colleagues {
+            colleague.dial(&self.facilitator, self.workspace).await?;
+        }
+        let deadline = Instant::now() + SYNC_LIMIT;
+        while let Some(colleague) = self.colleague_behind()? {
+            if Instant::now() > deadline {
+                let [one, other] = [colleague, &self.facilitator].map(|it| it.person.name);
+                return Err(DemoError::ExchangeIncomplete(one.to_owned(), other.to_owned()));
+            }
+            tokio::time::sleep(CHECK_INTERVAL).await;
+        }
+        Ok(())
+    }
+
+    /// Returns a colleague whose changes may still differ from the facilitator's.
+    fn colleague_behind(&self) -> Result<Option<&DemoDevice>, DemoError> {
+        for colleague in &self.colleagues {
+            // Either side may have written something that the other hasn't heard of.
+            let is_level = colleague.is_level_with(&self.facilitator, self.workspace)?
+                && self.facilitator.is_level_with(colleague, self.workspace)?;
+            if !is_level {
+                return Ok(Some(colleague));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Waits for the receipts, from which each device learns that the others have the same result.
+    pub(super) async fn exchange_receipts(&self) -> Result<(), DemoError> {
         let syncs =
             self.colleagues.iter().map(|it| it.sync_with(&self.facilitator, self.workspace));
         n0_future::try_join_all(syncs).await.map(drop)
@@ -79,10 +118,8 @@ impl Team {
     /// Syncs, and stops all devices.
     pub(super) async fn stop(self) -> Result<(), DemoError> {
         self.sync().await?;
-        for device in self.colleagues {
-            device.stop().await;
-        }
-        self.facilitator.stop().await;
+        let devices = self.colleagues.into_iter().chain([self.facilitator]);
+        n0_future::join_all(devices.map(DemoDevice::stop)).await;
         Ok(())
     }
 
@@ -136,7 +173,7 @@ async fn join_workspace(device: &DemoDevice, ticket: Ticket) -> Result<(), DemoE
     let workspace = ticket.workspace;
     let join = async |node: &NodeHandle| {
         node.join(ticket, person.name.to_owned(), person.device.to_owned()).await?;
-        node.sync_briefly(workspace, std::time::Duration::from_mins(1)).await
+        node.sync_briefly(workspace, SYNC_LIMIT).await
     };
     device.run(join).await?;
     if device.workspace(workspace)?.is_provisional {
