@@ -6,7 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
-use muster_base::{time::Timestamp, version::OtherFormat};
+use muster_base::{time::Timestamp, version::OtherFormat, work::measure};
 use muster_core::navigation::screen::Screen;
 use muster_model::control::{
     ReviewState,
@@ -210,4 +210,38 @@ fn half_a_laptop_screen_says_in_words_whether_the_devices_of_the_demo_agree() {
     window.state_mut().state_mut().demo = Some(muster_demo::DemoWindow::Colleague);
     open_workspace_on(&mut window, Screen::Result);
     assert!(shows(&window, "You are Mara Okafor. Same result on 2 of 4 devices."));
+}
+
+#[test]
+fn the_demo_opens_offline_at_a_question_and_invites_the_experiment() {
+    let test = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3);
+    let state = online(test, |sync| sync.mode = NetworkMode::Off);
+    let workspace = *state.workspaces.keys().next().unwrap();
+    let (mut window, _) = open_sized(state, egui::vec2(683.0, 688.0));
+    window.state_mut().state_mut().demo = Some(muster_demo::DemoWindow::Colleague);
+    window.state_mut().state_mut().open(workspace);
+    window.run();
+    assert_eq!(window.state().state().screen, Screen::Answer);
+    assert!(shows_text(&window, "is offline. Change an answer in each window."));
+    press(&mut window, "Go online");
+    assert_eq!(window.state().state().screen, Screen::Result);
+}
+
+#[test]
+fn a_frame_without_a_new_snapshot_makes_no_agenda() {
+    let test = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3);
+    let (mut window, _) = open(online(test, |_| {}));
+    for screen in [
+        Screen::Answer,
+        Screen::Collect,
+        Screen::Discuss,
+        Screen::Result,
+        Screen::Plan,
+        Screen::Home,
+    ] {
+        let ((), first) = measure(|| open_workspace_on(&mut window, screen));
+        assert!(screen != Screen::Answer || first.agendas > 0, "the sidebar counts what is left");
+        let ((), later) = measure(|| window.step());
+        assert_eq!(later.agendas, 0, "{screen:?}");
+    }
 }

@@ -6,7 +6,7 @@ use std::{
     collections::BTreeMap,
     io,
     path::{Path, PathBuf},
-    process::Command,
+    process::{Command, Stdio},
     sync::Arc,
 };
 
@@ -17,7 +17,7 @@ use tokio::{
 
 use super::{
     DemoError,
-    content::{DemoPerson, PEOPLE},
+    content::{DemoPerson, JONAS, PEOPLE},
     device::{DemoDevice, DemoNetwork},
 };
 
@@ -26,7 +26,7 @@ use super::{
 pub enum DemoWindow {
     /// The window that opens first. It can open the others.
     First(Colleagues),
-    /// A colleague's window, beside the first.
+    /// A colleague's window, beside the first. Its standard input ends when the first has closed.
     Colleague,
 }
 
@@ -59,6 +59,9 @@ impl Colleagues {
         }
         Ok(Self { requests, _tasks: Arc::new(tasks) })
     }
+
+    /// Name of the device whose window opens together with the first.
+    pub const SECOND: &str = JONAS.device;
 
     /// Returns whether the device with this name is one of them.
     pub fn contains(&self, device: &str) -> bool {
@@ -100,6 +103,9 @@ async fn keep_online(
 async fn run_window(dir: &Path, person: &DemoPerson) -> io::Result<()> {
     let mut command = Command::new(std::env::current_exe()?);
     command.args(["demo", "--colleague"]).arg(dir.join(person.folder));
-    let status = tokio::task::spawn_blocking(move || command.status()).await??;
+    let mut child = command.stdin(Stdio::piped()).spawn()?;
+    // The pipe closes however this process ends, and takes the window with it.
+    let _pipe = child.stdin.take();
+    let status = tokio::task::spawn_blocking(move || child.wait()).await??;
     if status.success() { Ok(()) } else { Err(io::Error::other(status.to_string())) }
 }

@@ -18,6 +18,8 @@ pub(super) struct DemoPerson {
     /// Ids of the assigned dimensions.
     pub dimensions: &'static [&'static str],
     pub answers: &'static [DemoAnswer],
+    /// Id of the question at which their window opens.
+    pub first_question: &'static str,
 }
 
 /// One answer.
@@ -101,6 +103,7 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "mara",
         dimensions: &["leadership", "measurement"],
         answers: MARA_ANSWERS,
+        first_question: "leadership.ownership",
     },
     DemoPerson {
         name: "Jonas Weber",
@@ -109,6 +112,7 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "jonas",
         dimensions: &["technology", "processes"],
         answers: JONAS_ANSWERS,
+        first_question: "technology.backup",
     },
     DemoPerson {
         name: "Priya Nair",
@@ -117,6 +121,7 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "priya",
         dimensions: &["staffing", "leadership"],
         answers: PRIYA_ANSWERS,
+        first_question: "staffing.roles",
     },
     DemoPerson {
         name: "Tomasz Lis",
@@ -125,6 +130,7 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "tomasz",
         dimensions: &["processes", "measurement"],
         answers: TOMASZ_ANSWERS,
+        first_question: "processes.exercises",
     },
 ];
 

@@ -34,7 +34,7 @@ use muster_core::text::{
     i18n::{self, Locale, SystemLocale, tr},
     labels::capitalize,
 };
-use muster_demo::DemoWindow;
+use muster_demo::{Colleagues, DemoWindow};
 use muster_sync::{node::command::NodeOptions, store::FileLock};
 use muster_system::{
     background::{BackgroundSync, turns::Turn},
@@ -214,6 +214,7 @@ fn run_eframe(
             marked_dir: read_only.is_none().then(|| options.node.data_dir.clone()),
             has_first_size: settings.size.is_none(),
             is_to_maximise: settings.is_maximised,
+            demo_to_start: options.demo.clone(),
         });
         Ok(window)
     };
@@ -364,6 +365,24 @@ struct EframeWindow {
     has_first_size: bool,
     /// Whether the window is maximised as soon as it is visible.
     is_to_maximise: bool,
+    /// The window's part in the demo, until the first frame.
+    demo_to_start: Option<DemoWindow>,
+}
+
+impl EframeWindow {
+    /// Puts the two windows of the demo side by side.
+    fn start_demo(&mut self, ctx: &egui::Context, part: &DemoWindow) {
+        match part {
+            DemoWindow::First(colleagues) => {
+                let second = demo::open_beside(ctx, colleagues, Colleagues::SECOND);
+                self.app.push_effect(command::Effect::ReportFailure(second));
+            }
+            DemoWindow::Colleague => {
+                demo::move_to(ctx, demo::Side::Right);
+                demo::close_with_first(ctx);
+            }
+        }
+    }
 }
 
 impl eframe::App for EframeWindow {
@@ -378,8 +397,8 @@ impl eframe::App for EframeWindow {
 
     fn ui(&mut self, ui: &mut egui::Ui, _frame: &mut eframe::Frame) {
         let has_first_size = std::mem::take(&mut self.has_first_size);
-        if self.app.frames() == 0 && matches!(self.app.state().demo, Some(DemoWindow::Colleague)) {
-            demo::move_to(ui.ctx(), demo::Side::Right);
+        if let Some(part) = self.demo_to_start.take() {
+            self.start_demo(ui.ctx(), &part);
         } else if has_first_size
             && let Some(monitor) = ui.input(|it| it.viewport().monitor_size)
             && monitor.y < FIRST_SIZE.1 + BARS_HEIGHT

@@ -24,9 +24,12 @@ use muster_demo::{Colleagues, DemoWindow};
 use muster_model::snapshot::{Review, Workspace};
 use muster_report::profile::ProfileText;
 use muster_scoring::framework::Framework;
-use muster_sync::node::{
-    self,
-    state::{NodeState, SyncedWorkspace},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        self,
+        state::{NodeState, SyncedWorkspace},
+    },
 };
 use muster_system::{background::BackgroundState, data_location::DataLocation};
 
@@ -300,9 +303,17 @@ impl WindowState {
 
     /// Goes to the page with the user's next step, if a workspace was just opened.
     pub fn choose_first_page(&mut self, node_state: &NodeState, now: Timestamp) {
-        if self.seeks_first_page
-            && let Some(situation) = self.situation(node_state, now)
-        {
+        if !self.seeks_first_page {
+            return;
+        }
+        let Some(situation) = self.situation(node_state, now) else { return };
+        let SyncedWorkspace { workspace, sync } = situation.synced;
+        if self.demo.is_some() && sync.mode == NetworkMode::Off {
+            // The demo invites the user to change an answer offline.
+            let me = workspace.me.and_then(|it| workspace.members.get(&it));
+            self.question = me.and_then(|it| muster_demo::first_question(&it.name));
+            self.go(Screen::Answer);
+        } else {
             self.go(next_step::first_page(situation, self.review(node_state).map(AsRef::as_ref)));
         }
     }

@@ -25,6 +25,8 @@ pub struct Work<N = usize> {
     pub folds: N,
     pub reviews_computed: N,
     pub dossier_keys_parsed: N,
+    /// Lists of the questions to discuss. Each walks through the answers of all people.
+    pub agendas: N,
     /// Times that the node woke up without an event.
     pub ticks: N,
 }
@@ -69,6 +71,7 @@ pub fn measure<T>(task: impl FnOnce() -> T) -> (T, Work) {
         folds: read(&counters.folds),
         reviews_computed: read(&counters.reviews_computed),
         dossier_keys_parsed: read(&counters.dossier_keys_parsed),
+        agendas: read(&counters.agendas),
         ticks: read(&counters.ticks),
     };
     (result, work)

@@ -14,14 +14,14 @@ use crate::{
 
 /// Watch four devices answer offline, sync and arrive at one result
 ///
-/// Afterwards the window opens on one device, while the others stay online. Nothing leaves this computer.
+/// Afterwards two of them open their windows, so that you can try the same. Nothing leaves this computer.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster demo --no-window")]
 pub(crate) struct Args {
     /// Folder for the devices' data [default: a new temporary folder]
     #[arg(long, value_name = "DIR")]
     dir: Option<PathBuf>,
-    /// Do not open the window afterwards
+    /// Do not open the windows afterwards
     #[arg(long)]
     no_window: bool,
     /// Only open a colleague's window on this data directory; a running demo uses this
@@ -62,7 +62,7 @@ pub(crate) async fn run(
         return out.line(format!("Look around: {program} --data-dir {folder} result"));
     }
     let colleagues = Colleagues::start(&dir).await.map_err(|err| Failure::Failed(err.advice()))?;
-    out.line("Opening Mara's window. The other devices stay online until you close it.")?;
+    out.line("Now you: change an answer in each of the two windows, then take both online.")?;
     open_window(window, data_dir, DemoWindow::First(colleagues))
 }
 
@@ -84,7 +84,8 @@ fn print_result(result: &DemoResult, out: &mut CliOutput) -> Result<(), Failure>
 }
 
 fn open_window(window: &dyn Window, data_dir: PathBuf, part: DemoWindow) -> Result<(), Failure> {
-    let mode = Some(NetworkMode::Loopback);
+    // The window has a button that takes the device online.
+    let mode = Some(NetworkMode::Off);
     let node = NodeOptions { data_dir, mode, network: true, describe_refusal: english_refusal };
     // The window needs the main thread. The colleagues' devices run on the runtime's workers meanwhile.
     tokio::task::block_in_place(|| {

@@ -88,6 +88,7 @@ pub fn agreement_state(
 /// Returns the questions for the group to decide, the most important first: those with a [`Stake`], then others whose
 /// agreed answer is outdated or conflicting.
 pub fn agenda<'a>(workspace: &Workspace, review: &'a Review) -> Vec<(&'a NodeId, AgreementState)> {
+    muster_base::work::count(|it| &it.agendas);
     let mut all: Vec<_> = workspace
         .stakes(review)
         .into_iter()

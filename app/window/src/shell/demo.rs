@@ -1,7 +1,10 @@
 //! The controls of `muster demo`: taking a device offline, and opening a colleague's window.
 
+use std::{io, thread};
+
 use egui::{Ui, ViewportCommand, pos2, vec2};
 use muster_core::{
+    navigation::screen::Screen,
     people::devices::DeviceAgreement,
     text::{advice::Advice, i18n::tr},
 };
@@ -10,11 +13,10 @@ use muster_sync::{format::address::NetworkMode, node::state::SyncedWorkspace};
 
 use super::drafts::ShellContext;
 use crate::{
-    BARS_HEIGHT,
+    BARS_HEIGHT, app,
     bridge::requests::GoOnline,
     command::Effect,
     task::Task,
-    theme,
     widgets::{Button, feedback},
 };
 
@@ -35,27 +37,51 @@ pub(crate) fn move_to(ctx: &egui::Context, side: Side) {
     ctx.send_viewport_cmd(ViewportCommand::OuterPosition(pos2(left, 0.0)));
 }
 
-/// Says whose window this is and what to try next, with the switch for its network. Half a laptop's screen has no room
-/// for the sidebar's labels, so there it says whether the devices agree.
+/// Closes a colleague's window once the first window has closed, which ends this process's standard input.
+pub(crate) fn close_with_first(ctx: &egui::Context) {
+    let ctx = ctx.clone();
+    let wait = move || {
+        drop(io::copy(&mut io::stdin(), &mut io::sink()));
+        app::close_without_asking(&ctx);
+    };
+    if let Err(err) = thread::Builder::new().spawn(wait) {
+        tracing::info!(%err, "this window stays open after the first");
+    }
+}
+
+/// Invites the experiment while the device is offline, and says afterwards whether the devices agree.
 pub(super) fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>, synced: &SyncedWorkspace) {
     let workspace = &synced.workspace;
     let Some(me) = workspace.me.and_then(|it| workspace.members.get(&it)) else { return };
     let name = me.name.as_str();
-    let agreement = DeviceAgreement::new(synced, cx.review().map(AsRef::as_ref), cx.now)
-        .filter(|_| ui.ctx().content_rect().width() < theme::NARROW);
-    let (text, button, mode) = if synced.sync.mode == NetworkMode::Off {
-        (tr!("shell-demo-offline", name = name), tr!("shell-demo-go-online"), NetworkMode::Loopback)
-    } else if let Some(agreement) = agreement {
-        let text = tr!("shell-demo-status", name = name, status = agreement.headline());
-        (text, tr!("shell-demo-go-offline"), NetworkMode::Off)
-    } else if cx.state.demo_colleagues().is_some() {
-        (tr!("shell-demo-first", name = name), tr!("shell-demo-go-offline"), NetworkMode::Off)
-    } else {
-        (tr!("shell-demo-colleague", name = name), tr!("shell-demo-go-offline"), NetworkMode::Off)
-    };
-    if feedback::notice(ui, &text, Some(button)) {
-        cx.send(GoOnline { workspace: workspace.id, mode });
+    if synced.sync.mode == NetworkMode::Off {
+        let text = tr!("shell-demo-offline", name = name);
+        if feedback::notice(ui, &text, Some(tr!("shell-demo-go-online"))) {
+            cx.send(GoOnline { workspace: workspace.id, mode: NetworkMode::Loopback });
+            cx.push_effect(Effect::Go(Screen::Result));
+        }
+        return;
     }
+    let review = cx.review().map(AsRef::as_ref);
+    let Some(agreement) = DeviceAgreement::new(synced, review, cx.now) else { return };
+    let text = tr!("shell-demo-status", name = name, status = agreement.headline());
+    if feedback::notice(ui, &text, Some(tr!("shell-demo-go-offline"))) {
+        cx.send(GoOnline { workspace: workspace.id, mode: NetworkMode::Off });
+    }
+}
+
+/// Opens the window of `device` beside this one. The task ends when that window has closed.
+pub(crate) fn open_beside(ctx: &egui::Context, colleagues: &Colleagues, device: &str) -> Task<()> {
+    let (task, responder) = Task::start();
+    let window = ctx.clone();
+    let headline = tr!("shell-demo-failed");
+    let report = move |outcome: io::Result<()>| {
+        responder.respond(outcome.map_err(|err| Advice::new(headline, err.to_string())));
+        window.request_repaint();
+    };
+    colleagues.open_window(device, Box::new(report));
+    move_to(ctx, Side::Left);
+    task
 }
 
 /// Draws the link that opens the window of `device` beside this one.
@@ -66,16 +92,7 @@ pub(super) fn draw_open_link(
     device: &str,
 ) {
     if Button::link(tr!("shell-demo-open")).ui(ui).clicked() {
-        let (task, responder) = Task::start();
-        let ctx = ui.ctx().clone();
-        let headline = tr!("shell-demo-failed");
-        let report = move |outcome: std::io::Result<()>| {
-            responder.respond(outcome.map_err(|err| Advice::new(headline, err.to_string())));
-            ctx.request_repaint();
-        };
-        colleagues.open_window(device, Box::new(report));
-        cx.push_effect(Effect::ReportFailure(task));
-        move_to(ui.ctx(), Side::Left);
+        cx.push_effect(Effect::ReportFailure(open_beside(ui.ctx(), colleagues, device)));
         ui.close();
     }
 }
