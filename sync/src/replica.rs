@@ -26,6 +26,7 @@ use std::{
 };
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
     tasks::TaskRunner,
     work::Meter,
@@ -776,7 +777,7 @@ impl Replica {
 
     /// Stores a local value under the local key.
     fn write_sealed_value(&mut self, name: &str, value: &impl Serialize) -> Result<(), WriteError> {
-        let bytes = postcard::to_stdvec(value).unwrap_or_default();
+        let bytes = to_postcard(value);
         let sealed = self.own_identity.local_key().seal_local_value(
             name,
             self.crypto.random_bytes()?,

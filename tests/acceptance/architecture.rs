@@ -404,6 +404,38 @@ fn messages_of_events_are_literals() {
     }
 }
 
+/// Modules that may call an encoder themselves, because they handle its errors.
+const DIRECT_ENCODERS: &[&str] = &[
+    "model/base/src/encoding.rs",
+    // An operation of a newer version has no encoding.
+    "model/src/control/op.rs",
+    // A bundle is written into a stream.
+    "sync/src/format/bundle.rs",
+    // A record that can't be written is an error of the report, as in every other format.
+    "app/report/src/json.rs",
+    // These are never signed or hashed, and can hold paths, which needn't be UTF-8.
+    "sync/src/node/local_values.rs",
+    "app/cli/src/output.rs",
+    "app/window/src/state/settings.rs",
+    // The typesetter and its caller don't depend on `muster_base`.
+    "app/pdf",
+];
+
+/// An encoder's error that is dropped leaves empty bytes, which would be signed or hashed.
+#[test]
+fn values_are_encoded_by_the_shared_functions() {
+    let mut problems = Vec::new();
+    for (path, code) in product_code("") {
+        let paths =
+            ["postcard::", "serde_json::"].into_iter().flat_map(|it| code.split(it).skip(1));
+        let has_encoder = paths.flat_map(branches).any(|it| it.starts_with("to_"));
+        if has_encoder && !is_in(&path, DIRECT_ENCODERS) {
+            problems.push(path);
+        }
+    }
+    assert!(problems.is_empty(), "use `muster_base::encoding` in {problems:?}");
+}
+
 /// Clippy finds these by type, however they are spelled. A front end's file replaces the root's, so it must repeat that.
 #[test]
 fn the_lints_of_both_front_ends_forbid_reading_a_role() {

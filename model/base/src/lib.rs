@@ -3,6 +3,7 @@
 //! **Invariant:** no input or output, no clock and no randomness.
 
 pub mod derived;
+pub mod encoding;
 pub mod exact;
 pub mod ids;
 pub mod map_diff;

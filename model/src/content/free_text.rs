@@ -8,6 +8,7 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{ActionId, DeviceId, EditId, FileId, MemberId, NodeId, ReviewId, StreamId},
     time::Timestamp,
 };
@@ -111,7 +112,7 @@ impl TextContent {
     }
 
     pub fn encode(&self) -> Vec<u8> {
-        postcard::to_stdvec(self).unwrap_or_default()
+        to_postcard(self)
     }
 
     /// Returns whether `author` may write it as `role`.

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::{
+    encoding::to_json,
     ids::{MemberId, NodeId, OptionId},
     time::Timestamp,
 };
@@ -72,7 +73,7 @@ impl RatingsPart {
             agreed: rating.agreed,
             below_check: rating.below_check,
         };
-        let length = serde_json::to_vec(&(&question, &stored)).map_or(0, |it| it.len());
+        let length = to_json(&(&question, &stored)).len();
         self.questions.insert(question, stored);
         length
     }

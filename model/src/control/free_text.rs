@@ -1,6 +1,9 @@
 //! The streams in which free text is stored. Each is erased as a whole.
 
-use muster_base::ids::{AssessmentId, MemberId, ReviewId, StreamId};
+use muster_base::{
+    encoding::to_postcard,
+    ids::{AssessmentId, MemberId, ReviewId, StreamId},
+};
 use serde::{Deserialize, Serialize};
 
 /// The name of an erased member. From the second on, a number follows.
@@ -42,6 +45,6 @@ pub struct FreeTextStream {
 impl FreeTextStream {
     /// Returns the id in the headers of its envelopes.
     pub fn id(self) -> StreamId {
-        StreamId::free_text(&postcard::to_stdvec(&self.scope).unwrap_or_default(), self.member)
+        StreamId::free_text(&to_postcard(&self.scope), self.member)
     }
 }

@@ -67,14 +67,18 @@ pub struct ControlBody {
     pub op: ControlOp,
 }
 
-/// Error for control envelopes that can't be decoded.
+/// Error for control envelopes that can't be encoded or decoded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ControlBodyError;
 
 impl ControlBody {
-    /// Returns the payload of the envelope, in postcard. It is empty for [`ControlOp::Newer`], which is never written.
-    pub fn encode(&self) -> Vec<u8> {
-        postcard::to_stdvec(self).unwrap_or_default()
+    /// Returns the payload of the envelope, in postcard.
+    ///
+    /// # Errors
+    ///
+    /// For [`ControlOp::Newer`], whose content this version doesn't know.
+    pub fn encode(&self) -> Result<Vec<u8>, ControlBodyError> {
+        postcard::to_stdvec(self).map_err(|_err| ControlBodyError)
     }
 
     /// Decodes the content of a control envelope.

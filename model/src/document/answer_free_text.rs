@@ -10,6 +10,7 @@ use std::{
 };
 
 use muster_base::{
+    encoding::to_json,
     ids::{EditId, NodeId},
     time::Timestamp,
 };
@@ -345,7 +346,7 @@ fn field_text(answer: &Answer, field: AnswerField) -> Option<String> {
                 return None;
             }
             let pieces: Vec<&str> = answer.evidence.iter().map(Evidence::stored_text).collect();
-            serde_json::to_string(&pieces).ok()
+            Some(to_json(&pieces))
         }
     }
 }

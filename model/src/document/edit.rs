@@ -13,6 +13,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, EditId, NodeId, StreamId},
     time::Timestamp,
 };
@@ -199,8 +200,8 @@ impl EditContent {
         if self.entries.is_empty() {
             return Err(InvalidEdit::Empty);
         }
-        let bytes = postcard::to_stdvec(self).unwrap_or_default();
-        let fits = self.is_valid() && !bytes.is_empty() && bytes.len() <= MAX_BYTES;
+        let bytes = to_postcard(self);
+        let fits = self.is_valid() && bytes.len() <= MAX_BYTES;
         if fits { Ok(bytes) } else { Err(InvalidEdit::TooLarge) }
     }
 
@@ -210,7 +211,7 @@ impl EditContent {
         if texts.is_empty() {
             return Ok(bytes);
         }
-        bytes.extend(postcard::to_stdvec(texts).map_err(|_err| InvalidEdit::TooLarge)?);
+        bytes.extend(to_postcard(texts));
         let fits = are_texts_valid(texts, self) && bytes.len() <= MAX_BYTES;
         if fits { Ok(bytes) } else { Err(InvalidEdit::TooLarge) }
     }

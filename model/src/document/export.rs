@@ -4,7 +4,10 @@ use automerge::{
     ActorId, AutoCommit, AutomergeError, ObjId, ObjType, Prop, ROOT, ScalarValue,
     transaction::{CommitOptions, Transactable as _},
 };
-use muster_base::time::{Date, Timestamp};
+use muster_base::{
+    encoding::to_postcard,
+    time::{Date, Timestamp},
+};
 use serde::Serialize;
 
 const MILLIS_PER_DAY: i64 = 86_400_000;
@@ -26,7 +29,7 @@ pub enum ExportedValue {
 /// Returns an Automerge file whose root map has `fields`, in one change made `at`; `None` if Automerge fails.
 pub fn export_document(fields: &[(String, ExportedValue)], at: Timestamp) -> Option<Vec<u8>> {
     // Different exports need different actors, and the model has no randomness.
-    let actor = blake3::hash(&postcard::to_stdvec(&(fields, at)).ok()?);
+    let actor = blake3::hash(&to_postcard(&(fields, at)));
     let mut document = AutoCommit::new().with_actor(ActorId::from(actor.as_bytes()));
     write_map(&mut document, &ROOT, fields).ok()?;
     // Automerge counts the time of a change in seconds, and timestamps in values in milliseconds.

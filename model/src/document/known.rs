@@ -1,5 +1,6 @@
 //! Detection of entries that this version doesn't read completely.
 
+use muster_base::encoding::to_json;
 use muster_scoring::answer::evidence::{Evidence, EvidenceContent};
 use serde::Serialize;
 use serde_json::Value;
@@ -19,7 +20,7 @@ impl DocumentKind {
 
 /// Returns whether `read`, which was parsed from the JSON `text`, has everything that the text says.
 pub(super) fn is_fully_read(text: &str, read: Option<impl Serialize>) -> bool {
-    let written = read.and_then(|it| serde_json::to_string(&it).ok());
+    let written = read.map(|it| to_json(&it));
     written.is_some_and(|it| it == text || says_all_of(&it, text))
 }
 

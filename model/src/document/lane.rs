@@ -10,6 +10,7 @@ use std::{
 };
 
 use muster_base::{
+    encoding::to_json,
     ids::{EditId, NodeId},
     time::Timestamp,
 };
@@ -196,7 +197,7 @@ fn store_answer(answer: Option<&Answer>) -> String {
         evidence: it.evidence.iter().map(|it| it.stored_text().to_owned()).collect(),
         recording: it.recording,
     });
-    serde_json::to_string(&stored).unwrap_or_default()
+    to_json(&stored)
 }
 
 /// Adds the mark that the answer `text` replaces those in the edits `sealed`, if there are any.

@@ -8,7 +8,10 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use muster_base::ids::{MemberId, NodeId};
+use muster_base::{
+    encoding::to_postcard,
+    ids::{MemberId, NodeId},
+};
 use muster_scoring::framework::Framework;
 
 /// Most people in one review.
@@ -83,7 +86,7 @@ pub fn shorten_assignments(
 
 /// Returns the number of bytes that `value` takes in an operation.
 pub fn encoded_size(value: &impl serde::Serialize) -> usize {
-    postcard::to_stdvec(value).map_or(usize::MAX, |it| it.len())
+    to_postcard(value).len()
 }
 
 #[cfg(test)]

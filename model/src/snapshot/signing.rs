@@ -5,6 +5,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, EnvelopeId, MemberId, ReviewId, RungId, WorkspaceId},
     time::Timestamp,
 };
@@ -157,8 +158,7 @@ pub fn outcome_digest(outcome: &ReviewOutcome) -> [u8; 32] {
         .map(|it| u64::try_from(it).unwrap_or(u64::MAX));
     let figures =
         (outcome.framework, tier(outcome.tier.as_ref()), dimensions, measures, ladders, coverage);
-    // Encoding can't fail here. If it did, all devices would use the same value.
-    let bytes = postcard::to_stdvec(&figures).unwrap_or_default();
+    let bytes = to_postcard(&figures);
     blake3::derive_key("muster result v1", &bytes)
 }
 
@@ -200,14 +200,13 @@ impl SignatureClaim {
     pub fn signed_bytes(&self) -> Vec<u8> {
         let Self { workspace, review, inputs, result, pinned, tier, note } = self;
         let fields = ("muster sign-off v1", workspace, review, inputs, result, pinned, tier, note);
-        postcard::to_stdvec(&fields).unwrap_or_default()
+        to_postcard(&fields)
     }
 }
 
 /// Returns the hash of everything that counts in `state`.
 pub fn signed_state_digest(state: &SignedState) -> [u8; 32] {
-    let bytes = postcard::to_stdvec(&(&state.lanes, &state.assignments, state.day, &state.dossier))
-        .unwrap_or_default();
+    let bytes = to_postcard(&(&state.lanes, &state.assignments, state.day, &state.dossier));
     blake3::derive_key("muster pins v1", &bytes)
 }
 

@@ -5,6 +5,7 @@
 
 use std::{collections::BTreeSet, iter};
 
+use muster_base::encoding::to_json;
 use muster_scoring::{
     answer::evidence::{Evidence, FileRef},
     framework::Framework,
@@ -23,7 +24,7 @@ impl SignedSummary {
     /// Summarises `review`; `None` if it has no result or the summary is too long. A review without one is always read.
     pub fn new(framework: &Framework, review: &Review) -> Option<Self> {
         let summary = Self { files: list_files(review), ..Self::without_files(framework, review)? };
-        (serde_json::to_vec(&summary).ok()?.len() <= MAX_BYTES).then_some(summary)
+        (to_json(&summary).len() <= MAX_BYTES).then_some(summary)
     }
 
     /// Returns whether this is true of `review`. Files aren't compared, because few devices read all of them.

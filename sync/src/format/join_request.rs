@@ -1,6 +1,9 @@
 //! The request with which a device asks to be admitted.
 
-use muster_base::ids::{InviteId, MemberId, WorkspaceId};
+use muster_base::{
+    encoding::to_postcard,
+    ids::{InviteId, MemberId, WorkspaceId},
+};
 use muster_model::{
     control::{
         Claimant, JoinClaim,
@@ -129,7 +132,7 @@ impl JoinRequest {
 
     /// Encodes the request with postcard. The bytes aren't encrypted.
     pub fn to_bytes(&self) -> Vec<u8> {
-        postcard::to_stdvec(self).unwrap_or_default()
+        to_postcard(self)
     }
 
     /// Decodes a request; `None` if it is malformed.

@@ -21,6 +21,7 @@ use std::{
 
 use hkdf::Hkdf;
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, EnvelopeId, KeyId, StreamId, WorkspaceId},
     work,
 };
@@ -415,7 +416,7 @@ impl KeysPayload {
 
     /// Returns the bytes: a version byte, then postcard.
     pub fn encode(&self) -> Vec<u8> {
-        postcard::to_extend(self, vec![Self::VERSION]).unwrap_or_default()
+        [vec![Self::VERSION], to_postcard(self)].concat()
     }
 
     /// Reads the bytes. Nothing may follow.

@@ -8,6 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, EnvelopeId, FileId, KeyId, ReviewId, WorkspaceId},
     time::Timestamp,
     version::FORMAT,
@@ -229,14 +230,12 @@ impl Receipt {
 
     /// Returns a hash of everything but the time. A receipt with the same hash as an earlier one tells nothing new.
     pub(crate) fn content_hash(&self) -> [u8; 32] {
-        let content =
-            postcard::to_stdvec(&(self.device, self.key, &self.holdings, &self.fingerprints));
-        let mut content = content.unwrap_or_default();
+        let mut content = to_postcard(&(self.device, self.key, &self.holdings, &self.fingerprints));
         if self.format != implied_format() {
             content.push(self.format);
         }
         if !self.unsent.is_empty() {
-            content.extend(postcard::to_stdvec(&self.unsent).unwrap_or_default());
+            content.extend(to_postcard(&self.unsent));
         }
         *blake3::hash(&content).as_bytes()
     }
@@ -302,7 +301,7 @@ mod tests {
     #[test]
     fn a_long_log_takes_little_room() {
         let holdings = Holdings::of(&index_of(log(10_000)), []);
-        assert!(postcard::to_stdvec(&holdings).unwrap().len() < 5_000);
+        assert!(to_postcard(&holdings).len() < 5_000);
     }
 
     fn unsigned(written: u64, envelopes: u32) -> Receipt {

@@ -14,6 +14,7 @@ use std::{fmt, str::FromStr, sync::Arc};
 
 use data_encoding::BASE32_NOPAD;
 use muster_base::{
+    encoding::to_postcard,
     ids::{InviteId, WorkspaceId},
     time::Timestamp,
     version::{FORMAT, OtherFormat, check_readable},
@@ -175,11 +176,11 @@ impl Ticket {
         for host in &mut ticket.hosts {
             host.sockets.truncate(Self::MAX_SOCKETS);
         }
-        let mut bytes = postcard::to_stdvec(&ticket).unwrap_or_default();
+        let mut bytes = to_postcard(&ticket);
         if let Some(questionnaire) = self.questionnaire.as_deref() {
-            bytes.extend(postcard::to_stdvec(questionnaire).unwrap_or_default());
+            bytes.extend(to_postcard(questionnaire));
             if !self.reply_to.is_empty() {
-                bytes.extend(postcard::to_stdvec(&self.reply_to).unwrap_or_default());
+                bytes.extend(to_postcard(&self.reply_to));
             }
         }
         let check = blake3::hash(&bytes);

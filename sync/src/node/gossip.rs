@@ -1,5 +1,7 @@
 //! Gossip between peers: addresses of devices. The messages never enter the log.
 
+use muster_base::encoding::to_postcard;
+
 use crate::{format::address::DeviceAddress, transport::engine::wire::MAX_GOSSIP};
 
 /// Most addresses of other devices that one call of [`write_gossip`] passes on.
@@ -18,8 +20,7 @@ pub(super) fn write_gossip(
     for address in &mut addresses {
         address.sockets.truncate(MAX_SOCKETS);
     }
-    let messages = addresses.chunks(ADDRESSES_PER_MESSAGE);
-    let messages = messages.filter_map(|it| postcard::to_stdvec(it).ok());
+    let messages = addresses.chunks(ADDRESSES_PER_MESSAGE).map(to_postcard);
     messages.filter(|it| it.len() <= MAX_GOSSIP).collect()
 }
 

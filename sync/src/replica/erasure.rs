@@ -16,7 +16,10 @@ mod replaced;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::ids::{DeviceId, EnvelopeId, FileId, MemberId, StreamId};
+use muster_base::{
+    encoding::to_postcard,
+    ids::{DeviceId, EnvelopeId, FileId, MemberId, StreamId},
+};
 use muster_model::control::{
     fold::{ControlState, ErasureOrder, WithdrawnTexts},
     op::Role,
@@ -275,8 +278,8 @@ impl Replica {
                 overtaken.extend(named.into_iter().map(|it| (author, it)));
             }
         }
-        let overtaken = postcard::to_stdvec(&overtaken).unwrap_or_default();
-        let files = postcard::to_stdvec(&files).unwrap_or_default();
+        let overtaken = to_postcard(&overtaken);
+        let files = to_postcard(&files);
         let mut unsent = self.state.unsent.ids_in(|it| erasures.erases_stream(it));
         unsent.extend(self.erased_drafts());
         let mut bare = Vec::new();

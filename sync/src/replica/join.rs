@@ -6,6 +6,7 @@ pub(super) mod replies;
 pub(super) mod sitting;
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, EnvelopeId},
     time::Timestamp,
 };
@@ -58,7 +59,7 @@ pub enum JoinAnswer {
 impl JoinAnswer {
     /// Encodes the response with postcard. The bytes aren't encrypted.
     pub fn to_bytes(&self) -> Vec<u8> {
-        postcard::to_stdvec(self).unwrap_or_default()
+        to_postcard(self)
     }
 
     /// Decodes a response; `None` if it is malformed.

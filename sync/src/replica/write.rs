@@ -89,6 +89,11 @@ pub(super) fn refuse_edit<T>(why: impl Into<Refusal>) -> Result<T, WriteError> {
     Err(WriteError::Refused(why.into()))
 }
 
+/// Returns the payload for `body`. Only an operation of a newer version has none.
+fn encode_control_body(body: &ControlBody) -> Result<Vec<u8>, WriteError> {
+    body.encode().or_else(|_err| refuse_edit(RejectReason::Newer))
+}
+
 /// Returns whether `edit` changes a lane or dossier, and computes no pin or cutoff.
 fn is_document_edit(edit: &Edit) -> bool {
     matches!(
@@ -332,8 +337,9 @@ impl Replica {
         now: Timestamp,
     ) -> Result<EnvelopeId, WriteError> {
         let body = ControlBody { parents: self.state.views.next_parents(), at: now, op };
+        let payload = encode_control_body(&body)?;
         let envelope =
-            self.next_envelope(EnvelopeKind::Control, StreamId::CONTROL, key, &body.encode())?;
+            self.next_envelope(EnvelopeKind::Control, StreamId::CONTROL, key, &payload)?;
         let id = envelope.id();
         let author = self.identity.device_id();
         // `check_effect` returns the reason if the fold would reject the operation. Refusing it before it is appended
@@ -411,8 +417,7 @@ impl Replica {
 
     fn write_pack(&mut self, hash: FrameworkHash, canonical: &[u8], now: Timestamp) -> WriteResult {
         let key = self.sealing_key(Audience::Members, now)?;
-        let parts = framework_packs::split_pack(hash, canonical)
-            .map_err(|err| WriteError::Refused(err.to_string().into()))?;
+        let parts = framework_packs::split_pack(hash, canonical);
         parts
             .iter()
             .map(|part| self.write_envelope(EnvelopeKind::Pack, StreamId::PACKS, &key, part))

@@ -12,7 +12,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use muster_base::ids::StreamId;
+use muster_base::{encoding::to_postcard, ids::StreamId};
 use muster_model::snapshot::views::DocumentSummary;
 use serde::{Deserialize, Serialize};
 
@@ -63,7 +63,7 @@ impl DocumentFolder {
         document: &[u8],
         nonce: [u8; 24],
     ) -> io::Result<()> {
-        let mut content = postcard::to_stdvec(header).map_err(io::Error::other)?;
+        let mut content = to_postcard(header);
         content.extend(document);
         // Another process may have deleted the whole workspace, which must not come back.
         if !self.path.exists() && self.path.parent().is_some_and(Path::exists) {

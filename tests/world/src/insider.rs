@@ -6,6 +6,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{
         ActionId, AssessmentId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId, StreamId,
         WorkspaceId,
@@ -367,7 +368,7 @@ impl Insider {
     pub fn forge_op(&mut self, op: Op) -> Vec<Vec<u8>> {
         let Some(control_key) = self.control_key.clone() else { return Vec::new() };
         let body = ControlBody { parents: self.parents.clone(), at: Timestamp(1), op };
-        self.forge_envelope(Kind::Control, StreamId::CONTROL, &control_key, &body.encode())
+        self.forge_envelope(Kind::Control, StreamId::CONTROL, &control_key, &to_postcard(&body))
     }
 
     /// Returns an envelope with one edit of a lane or dossier.

@@ -6,6 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use muster_base::encoding::{to_json, to_json_value};
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
 
@@ -34,9 +35,9 @@ impl MappingMemory {
     /// Stores a mapping. After a failure it is proposed again next time.
     pub(crate) fn write(&self, key: String, mapping: &impl Serialize) {
         let mut all = self.read_all();
-        all.extend(serde_json::to_value(mapping).map(|it| (key, it)));
-        if let (Some(path), Ok(bytes)) = (&self.0, serde_json::to_vec(&all)) {
-            drop(fs::write(path, bytes));
+        all.insert(key, to_json_value(mapping));
+        if let Some(path) = &self.0 {
+            drop(fs::write(path, to_json(&all)));
         }
     }
 }

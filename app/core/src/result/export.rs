@@ -1,6 +1,6 @@
 //! A review as one nested Automerge document, with only what the readers of a file may see.
 
-use muster_base::{ids::ReviewId, time::Timestamp};
+use muster_base::{encoding::to_json_value, ids::ReviewId, time::Timestamp};
 use muster_model::{
     content::action::{Action, ActionAssignee, ActionState},
     document::{
@@ -217,9 +217,9 @@ fn text(content: &str) -> ExportedValue {
 
 /// Returns the name that a variant has in JSON, such as `risk-accepted`.
 fn keyword(variant: &impl Serialize) -> ExportedValue {
-    match serde_json::to_value(variant) {
-        Ok(Value::String(name)) => Text(name),
-        Ok(Value::Object(tagged)) => tagged.keys().next().map_or(Null, |it| text(it)),
-        Ok(_) | Err(_) => Null,
+    match to_json_value(variant) {
+        Value::String(name) => Text(name),
+        Value::Object(tagged) => tagged.keys().next().map_or(Null, |it| text(it)),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::Array(_) => Null,
     }
 }

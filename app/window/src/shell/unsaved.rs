@@ -1,6 +1,9 @@
 //! Unsaved input of all pages, as it is stored on this device between sessions.
 
-use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
+use muster_base::{
+    encoding::to_json,
+    ids::{NodeId, ReviewId, WorkspaceId},
+};
 use muster_model::snapshot::Workspace;
 use serde::{Deserialize, Serialize};
 
@@ -35,7 +38,7 @@ impl UnsavedText {
         if *self == Self::default() {
             return Vec::new();
         }
-        serde_json::to_vec(self).unwrap_or_default()
+        to_json(self).into_bytes()
     }
 }
 

@@ -22,6 +22,7 @@ mod rows;
 use std::{collections::BTreeMap, fmt};
 
 use muster_base::{
+    encoding::to_json,
     exact::Exact,
     ids::{NodeId, OptionId},
 };
@@ -280,8 +281,7 @@ fn question_names<'a>(framework: &'a Framework) -> BTreeMap<&'a NodeId, &'a str>
 fn exported_state(answer: Option<&Answer>) -> String {
     let Some(Answer { value, note, basis, evidence, .. }) = answer else { return String::new() };
     let pieces: Vec<String> = evidence.iter().map(|it| it.to_string().trim().to_owned()).collect();
-    let content = serde_json::to_string(&(value, note, basis, pieces));
-    short_code(&content.unwrap_or_default())
+    short_code(&to_json(&(value, note, basis, pieces)))
 }
 
 /// Returns the cells of [`COLUMNS`] for an answer, without protection against formulas.

@@ -4,20 +4,19 @@
 
 use std::collections::BTreeMap;
 
+use muster_base::encoding::to_json_value;
 use muster_scoring::framework::Framework;
 use serde_json::Value;
 
 /// Writes a framework as a pack in JSON, with one value a line.
 pub fn export_json(framework: &Framework) -> Vec<u8> {
-    // All keys of a pack are text, so this can't fail.
-    let value = serde_json::to_value(framework.pack()).unwrap_or_default();
+    let value = to_json_value(framework.pack());
     format!("{value:#}\n").into_bytes()
 }
 
 /// Writes a framework as a pack in YAML.
 pub fn export_yaml(framework: &Framework) -> Vec<u8> {
-    // All keys of a pack are text, so this can't fail.
-    let value = serde_json::to_value(framework.pack()).unwrap_or_default();
+    let value = to_json_value(framework.pack());
     let mut out = String::new();
     if let Value::Object(entries) = &value {
         let first = ["muster_pack", "id", "version", "title"];

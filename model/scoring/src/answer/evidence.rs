@@ -9,7 +9,7 @@
 
 use std::fmt;
 
-use muster_base::{ids::FileId, time::Date};
+use muster_base::{encoding::to_json, ids::FileId, time::Date};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 
@@ -74,7 +74,7 @@ struct StructuredEvidence {
 
 impl StructuredEvidence {
     fn to_evidence(&self) -> Evidence {
-        let json = serde_json::to_string(self).unwrap_or_default();
+        let json = to_json(self);
         Evidence(format!("{PREFIX}{VERSION} {json}"))
     }
 }

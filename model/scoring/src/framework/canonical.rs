@@ -3,7 +3,10 @@
 //! They are JSON with sorted keys, without spaces, and with exact numbers in their shortest form. Lists keep their
 //! order.
 
-use muster_base::ids::FrameworkHash;
+use muster_base::{
+    encoding::{to_json, to_json_value},
+    ids::FrameworkHash,
+};
 
 use super::Pack;
 
@@ -11,11 +14,10 @@ const CONTEXT: &str = "muster framework v1";
 
 /// Returns the canonical bytes of `pack`.
 pub(super) fn canonical_bytes(pack: &Pack) -> Vec<u8> {
-    // All keys of a pack are text, so this can't fail.
-    let mut value = serde_json::to_value(pack).unwrap_or_default();
+    let mut value = to_json_value(pack);
     // The order of `serde_json::Map` depends on a Cargo feature.
     value.sort_all_objects();
-    serde_json::to_vec(&value).unwrap_or_default()
+    to_json(&value).into_bytes()
 }
 
 /// Returns the hash of a pack whose canonical form is `bytes`.

@@ -3,6 +3,7 @@
 //! An unknown key in a file is probably a typing error, and is refused. In a received pack it is ignored where the
 //! format has room for texts. Where it stands among rules, the pack is refused, because the key may change a score.
 
+use muster_base::encoding::to_json;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
@@ -42,7 +43,7 @@ fn without_unknown_fields(bytes: &[u8]) -> serde_json::Result<Vec<u8>> {
     for ladder in children(&mut pack, "ladders") {
         keep_fields_of::<Rung>(children(ladder, "rungs"));
     }
-    serde_json::to_vec(&pack)
+    Ok(to_json(&pack).into_bytes())
 }
 
 /// Returns the items of the list or table under `key`.

@@ -294,7 +294,7 @@ fn an_operation_of_a_newer_version_is_decoded_with_its_parents_and_time() {
     );
     let truncated = postcard::to_stdvec(&(&known.parents, known.at)).unwrap();
     assert_eq!(ControlBody::decode(&truncated), Err(ControlBodyError));
-    assert!(postcard::to_stdvec(&ControlBody { op: ControlOp::Newer, ..known }).is_err());
+    assert_eq!(ControlBody { op: ControlOp::Newer, ..known }.encode(), Err(ControlBodyError));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Entries of a dossier: their keys and texts, both JSON.
 
 use muster_base::{
+    encoding::to_json,
     ids::{ActionId, KeyId, NodeId, ReviewId},
     work,
 };
@@ -127,8 +128,4 @@ pub(super) fn read_status_report(text: &str) -> Option<ActionState> {
 /// Reads a text; `None` where this version can't read it.
 pub(super) fn from_json<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_json::from_str(text).ok()
-}
-
-pub(super) fn to_json(value: &impl Serialize) -> String {
-    serde_json::to_string(value).unwrap_or_default()
 }

@@ -6,7 +6,10 @@
 //!
 //! Every edit of a text also writes its field. The next edit of that field therefore has all of them as ancestors.
 
-use muster_base::ids::{EditId, ReviewId};
+use muster_base::{
+    encoding::to_json,
+    ids::{EditId, ReviewId},
+};
 use muster_scoring::answer::{
     judgement::{Finding, JudgementKey, JudgementValue},
     setting::{Setting, SettingKey},
@@ -16,7 +19,7 @@ use serde_json::{Map, Value, json};
 
 use super::{
     Dossier, DossierEntries,
-    entry::{DossierKey, from_json, read_setting, to_json},
+    entry::{DossierKey, from_json, read_setting},
 };
 use crate::document::{AuthoredValue, edit::TextId, known::is_fully_read};
 

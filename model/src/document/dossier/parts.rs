@@ -2,13 +2,13 @@
 //!
 //! Keys are sorted, and begin with their kind and review. A part is therefore a few ranges of keys.
 
-use muster_base::ids::{EditId, ReviewId};
+use muster_base::{
+    encoding::to_json,
+    ids::{EditId, ReviewId},
+};
 use muster_scoring::answer::{judgement::JudgementKey, setting::SettingKey};
 
-use super::{
-    Dossier, DossierEntries,
-    entry::{DossierKey, to_json},
-};
+use super::{Dossier, DossierEntries, entry::DossierKey};
 use crate::{content::action::FollowUpKey, document::DocumentEdit};
 
 /// Beginnings of the settings that every review adds and no other inherits. Those of other reviews aren't even parsed.

@@ -1,11 +1,14 @@
 //! Writes a signed copy in parts, and reads it as of the heads that a `Finish` pins.
 
-use muster_base::ids::{EditId, ReviewId};
+use muster_base::{
+    encoding::to_json,
+    ids::{EditId, ReviewId},
+};
 use muster_scoring::score::StoredResult;
 
 use super::{
     Dossier, DossierEdit,
-    entry::{DossierKey, from_json, to_json},
+    entry::{DossierKey, from_json},
 };
 use crate::content::{
     last_ratings::{LastRatings, RatingsPart},

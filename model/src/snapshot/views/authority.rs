@@ -9,8 +9,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::ids::{
-    AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId, StreamId,
+use muster_base::{
+    encoding::to_postcard,
+    ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId, StreamId},
 };
 
 use super::{DocumentChange, log_order::LogOrder};
@@ -176,7 +177,7 @@ impl WriteAuthority {
     /// Returns a hash that changes with the permissions of any of `devices`.
     pub(super) fn hash_rights(&self, devices: &BTreeSet<DeviceId>) -> [u8; 32] {
         let rights: Vec<_> = devices.iter().map(|it| self.devices.get(it)).collect();
-        blake3::hash(&postcard::to_stdvec(&rights).unwrap_or_default()).into()
+        blake3::hash(&to_postcard(&rights)).into()
     }
 
     /// Returns whether `stream` is a dossier, or a lane for which all of `keys` are announced.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{EditId, FrameworkHash, MemberId, NodeId, RungId},
     time::Date,
 };
@@ -84,7 +85,6 @@ pub(crate) fn fingerprint_text(inputs: &blake3::Hash, tier: Option<&RungId>) -> 
 }
 
 fn hash_value(context: &str, value: &impl Serialize) -> blake3::Hash {
-    // Encoding can't fail here. If it did, all devices would use the same value.
-    let bytes = postcard::to_stdvec(value).unwrap_or_default();
+    let bytes = to_postcard(value);
     blake3::Hash::from_bytes(blake3::derive_key(context, &bytes))
 }

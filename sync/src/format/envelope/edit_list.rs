@@ -7,7 +7,10 @@
 //! An edit begins with the ids of its parents, which don't compress. If its only parent is the edit before it in the
 //! list, `follows_previous` is set and that beginning is left out.
 
-use muster_base::ids::{DeviceId, EditId, StreamId};
+use muster_base::{
+    encoding::to_postcard,
+    ids::{DeviceId, EditId, StreamId},
+};
 use muster_model::{
     document::{DocumentEdit, EditError},
     snapshot::views::DocumentChange,
@@ -32,7 +35,7 @@ struct ListedEdit<'a> {
 
 /// Returns the beginning of an edit whose only parent is `parent`.
 fn parent_prefix(parent: EditId) -> Vec<u8> {
-    postcard::to_stdvec([parent].as_slice()).unwrap_or_default()
+    to_postcard([parent].as_slice())
 }
 
 /// Returns the payload with `edits`, which `author` wrote in `stream`. It can be read if there are at most
@@ -45,7 +48,7 @@ pub fn encode(stream: StreamId, author: DeviceId, edits: &[&[u8]]) -> Vec<u8> {
         list.push(ListedEdit { follows_previous: rest.is_some(), bytes: rest.unwrap_or(edit) });
         previous = DocumentEdit::decode(stream, author, edit).ok().map(|it| it.id);
     }
-    compress(&postcard::to_stdvec(&list).unwrap_or_default())
+    compress(&to_postcard(&list))
 }
 
 /// Returns the changes in the `payload` of `envelope`. An invalid payload gives one change that is unreadable.

@@ -4,6 +4,7 @@
 //! key, and signed for [`NO_WORKSPACE`], so no replica takes it for an envelope.
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, EnvelopeId, InviteId, ReviewId, StreamId, WorkspaceId},
     time::Timestamp,
 };
@@ -91,8 +92,7 @@ pub(super) fn seal_locally(
     author: &Signer,
     key: &LocalKey,
 ) -> Result<Vec<u8>, EnvelopeFlaw> {
-    let payload =
-        Zeroizing::new(postcard::to_stdvec(content).map_err(|_err| EnvelopeFlaw::Damaged)?);
+    let payload = Zeroizing::new(to_postcard(content));
     Ok(seal_envelope(author, Some(NO_WORKSPACE), header, &key.unsent_edit_key(), &payload)?
         .record()
         .to_vec())

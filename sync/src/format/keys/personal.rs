@@ -1,6 +1,9 @@
 //! The form in which a *personal key* travels: the key of one member's notes, or of their levels in one review.
 
-use muster_base::ids::{EnvelopeId, KeyId, MemberId, ReviewId};
+use muster_base::{
+    encoding::to_postcard,
+    ids::{EnvelopeId, KeyId, MemberId, ReviewId},
+};
 use muster_model::control::op::WrappedKey;
 use serde::{Deserialize, Serialize};
 
@@ -35,9 +38,7 @@ pub struct KeyLabel {
 impl KeyLabel {
     pub(crate) fn new(key: &ContentKey, content: Personal, after: EnvelopeId) -> Self {
         let mut hasher = blake3::Hasher::new_derive_key("muster key label v1");
-        hasher
-            .update(key.as_bytes())
-            .update(&postcard::to_stdvec(&(content, after)).unwrap_or_default());
+        hasher.update(key.as_bytes()).update(&to_postcard(&(content, after)));
         Self { key: key.id(), content, after, proof: hasher.finalize().into() }
     }
 
@@ -59,7 +60,7 @@ pub struct PersonalKeyPayload {
 
 impl PersonalKeyPayload {
     pub fn encode(&self) -> Vec<u8> {
-        postcard::to_stdvec(self).unwrap_or_default()
+        to_postcard(self)
     }
 
     /// Reads the bytes. Nothing may follow.

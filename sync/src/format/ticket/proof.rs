@@ -6,7 +6,10 @@
 //! The id of an invitation is the public key of its ticket, just as the id of a device is its public key. Therefore the
 //! functions that sign and verify for devices serve for tickets too.
 
-use muster_base::ids::{DeviceId, InviteId, MemberId, WorkspaceId};
+use muster_base::{
+    encoding::to_postcard,
+    ids::{DeviceId, InviteId, MemberId, WorkspaceId},
+};
 use muster_model::control::{
     Claimant, JoinClaim,
     op::{DeviceCard, ReplyClaim},
@@ -88,7 +91,7 @@ fn proof_digest(
         ProofPurpose::Join(name) => ("muster join v1", Some(name.as_bytes().to_vec())),
         ProofPurpose::Recover(owner) => ("muster recover v1", Some(owner.as_bytes().to_vec())),
         ProofPurpose::Preview => ("muster look v1", None),
-        ProofPurpose::Reply(claim) => ("muster reply v1", postcard::to_stdvec(claim).ok()),
+        ProofPurpose::Reply(claim) => ("muster reply v1", Some(to_postcard(claim))),
     };
     let DeviceCard { device, recipient, endpoint, name, recorder } = card;
     let mut hasher = blake3::Hasher::new_derive_key(context);

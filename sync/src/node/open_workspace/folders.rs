@@ -6,6 +6,7 @@ use std::{
 };
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, EnvelopeId, FileId},
     time::Timestamp,
 };
@@ -312,7 +313,7 @@ impl OpenWorkspace {
         self.has_changed = true;
         let folder = find(&mut self.folders, path)?;
         folder.problem = problem;
-        let bytes = postcard::to_stdvec(&folder.sync).unwrap_or_default();
+        let bytes = to_postcard(&folder.sync);
         if folder.stored != Some(blake3::hash(&bytes)) {
             local_values::write_bytes(&mut self.replica, &value_name(path), &bytes)?;
             folder.stored = Some(blake3::hash(&bytes));

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, FileId, MemberId},
     version::{FORMAT, OtherFormat},
 };
@@ -54,7 +55,7 @@ impl OpenWorkspace {
         let mut save = || {
             self.save_receipts()?;
             for (device, it) in self.connected_holdings.iter_mut().filter(|(_, it)| !it.is_stored) {
-                let bytes = postcard::to_stdvec(&it.holdings).unwrap_or_default();
+                let bytes = to_postcard(&it.holdings);
                 local_values::write_bytes(&mut self.replica, &value_name(*device), &bytes)?;
                 it.is_stored = true;
             }

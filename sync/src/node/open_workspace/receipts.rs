@@ -5,7 +5,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use muster_base::{ids::DeviceId, time::Timestamp};
+use muster_base::{encoding::to_postcard, ids::DeviceId, time::Timestamp};
 
 use super::{LinkId, OpenWorkspace};
 use crate::{
@@ -141,7 +141,7 @@ impl OpenWorkspace {
         let own = self.own_receipt.iter().map(|it| &it.receipt);
         for receipt in own.chain(others.filter_map(|it| self.receipts.get(it))) {
             if sent.exchanged.insert(receipt.device, receipt.written) != Some(receipt.written)
-                && let Ok(bytes) = postcard::to_stdvec(receipt)
+                && let bytes = to_postcard(receipt)
                 && bytes.len() <= MAX_RECORD
             {
                 let cost = TIME_PER_BYTE.saturating_mul(bytes.len().try_into().unwrap_or(u32::MAX));

@@ -8,7 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::{ids::EnvelopeId, time::Timestamp};
+use muster_base::{encoding::to_postcard, ids::EnvelopeId, time::Timestamp};
 use muster_model::control::{fold::ErasureOrder, op::ControlOp};
 
 use super::ErasedContent;
@@ -41,7 +41,7 @@ impl Replica {
     pub(super) fn note_confirmed(&mut self, ids: &[EnvelopeId]) -> Result<(), StoreError> {
         let mut confirmed: BTreeSet<EnvelopeId> = self.read_set(CONFIRMED)?;
         confirmed.extend(ids);
-        self.store.set_local_value(CONFIRMED, &postcard::to_stdvec(&confirmed).unwrap_or_default())
+        self.store.set_local_value(CONFIRMED, &to_postcard(&confirmed))
     }
 
     /// Returns the texts that are about to be erased, and that backups erase without asking.

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use muster_base::{ids::ReviewId, time::Timestamp};
+use muster_base::{encoding::to_postcard, ids::ReviewId, time::Timestamp};
 use muster_model::control::{
     fold::FoldedReview,
     op::{ControlOp, Secrecy},
@@ -72,6 +72,6 @@ impl Replica {
     }
 
     fn store_sent_reviews(&mut self, reviews: &BTreeSet<ReviewId>) -> Result<(), StoreError> {
-        self.store.set_local_value(SENT_REVIEWS, &postcard::to_stdvec(reviews).unwrap_or_default())
+        self.store.set_local_value(SENT_REVIEWS, &to_postcard(reviews))
     }
 }

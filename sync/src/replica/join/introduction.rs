@@ -7,7 +7,7 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use muster_base::ids::EnvelopeId;
+use muster_base::{encoding::to_postcard, ids::EnvelopeId};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -30,7 +30,7 @@ impl Replica {
     /// Returns the introduction of this device: the envelopes with control keys, then operations from the latest back.
     pub fn pack_introduction(&mut self) -> Result<Vec<u8>, StoreError> {
         let (records, _looked_up) = self.read_records(&self.control_envelopes(), BUDGET)?;
-        Ok(postcard::to_stdvec(&Introduction(records)).unwrap_or_default())
+        Ok(to_postcard(&Introduction(records)))
     }
 
     /// Stores the records of `introduction` if they show that the network key `sender` is a member's. Returns whether

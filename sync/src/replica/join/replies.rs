@@ -9,6 +9,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{DeviceId, EnvelopeId, InviteId, MemberId, WorkspaceId},
     time::Timestamp,
 };
@@ -86,7 +87,7 @@ fn signed_bytes(workspace: WorkspaceId, content: &[u8]) -> Vec<u8> {
 impl Reply {
     /// Returns a signature, followed by the reply.
     pub(in crate::replica) fn sign(&self, workspace: WorkspaceId, signer: &Signer) -> Vec<u8> {
-        let content = postcard::to_stdvec(self).unwrap_or_default();
+        let content = to_postcard(self);
         let statement = SignedStatement::sign(signer, &signed_bytes(workspace, &content));
         [statement.signature.as_slice(), &content].concat()
     }
@@ -264,8 +265,7 @@ impl Replica {
             return Ok(false);
         }
         if !self.has_reply(reply.invite, device, &reply.claim) {
-            let payload = postcard::to_stdvec(&Reply { records: Vec::new(), ..reply.clone() })
-                .unwrap_or_default();
+            let payload = to_postcard(&Reply { records: Vec::new(), ..reply.clone() });
             self.in_transaction(|it| {
                 let key = it.sealing_key(Audience::Facilitators, now)?;
                 it.write_envelope(EnvelopeKind::Reply, KEYS_STREAM, &key, &payload)

@@ -9,6 +9,7 @@
 use std::sync::Arc;
 
 use muster_base::{
+    encoding::to_postcard,
     ids::{AssessmentId, DeviceId, EnvelopeId, InviteId, MemberId, NodeId, ReviewId, StreamId},
     names::is_same_name,
     time::Timestamp,
@@ -111,8 +112,7 @@ impl Sitting {
 
     /// Returns the id of a made-up operation. It changes with the request, which then has to be sent again.
     fn operation_id(&self, op: &ControlOp) -> EnvelopeId {
-        let mut bytes: [u8; 32] =
-            blake3::hash(&postcard::to_stdvec(&(&self.request, op)).unwrap_or_default()).into();
+        let mut bytes: [u8; 32] = blake3::hash(&to_postcard(&(&self.request, op))).into();
         if matches!(op, ControlOp::Genesis { .. }) {
             bytes = *self.request.workspace.as_bytes();
         } else if let (ControlOp::OpenReview { .. }, Some(half), Some(review)) =
@@ -203,7 +203,7 @@ impl Sitting {
     }
 
     fn submission_id(&self, claim: &ReplyClaim) -> EnvelopeId {
-        let bytes = postcard::to_stdvec(&(&self.request, claim)).unwrap_or_default();
+        let bytes = to_postcard(&(&self.request, claim));
         EnvelopeId::from_bytes(blake3::hash(&bytes).into())
     }
 }
@@ -229,7 +229,7 @@ impl Questionnaire {
     /// Returns a copy with the parts of its pack; `None` if that can't be read.
     fn with_pack(&self) -> Option<Self> {
         let framework = self.read_framework()?;
-        let parts = split_pack(framework.hash(), &framework.canonical_bytes()).ok()?;
+        let parts = split_pack(framework.hash(), &framework.canonical_bytes());
         Some(Self { pack: PackSource::Parts(parts), ..self.clone() })
     }
 
@@ -267,12 +267,9 @@ fn pack_source(framework: &Framework) -> PackSource {
     if shipped_framework(&id).is_some_and(|it| it.hash() == framework.hash()) {
         return PackSource::Shipped(id);
     }
-    match split_pack(framework.hash(), &framework.canonical_bytes()) {
-        Ok(parts) if parts.iter().map(Vec::len).sum::<usize>() <= MAX_PACK => {
-            PackSource::Parts(parts)
-        }
-        Ok(_) | Err(_) => PackSource::Withheld,
-    }
+    let parts = split_pack(framework.hash(), &framework.canonical_bytes());
+    let size: usize = parts.iter().map(Vec::len).sum();
+    if size <= MAX_PACK { PackSource::Parts(parts) } else { PackSource::Withheld }
 }
 
 impl Replica {

@@ -3,7 +3,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use muster_base::ids::FrameworkHash;
+use muster_base::{encoding::to_postcard, ids::FrameworkHash};
 use muster_model::snapshot::warning::PackFlaw;
 use muster_scoring::framework::{self, Framework};
 use serde::{Deserialize, Serialize};
@@ -79,17 +79,14 @@ impl PackParts {
 }
 
 /// Splits the canonical bytes of a pack into payloads.
-pub(in crate::replica) fn split_pack(
-    pack: FrameworkHash,
-    canonical: &[u8],
-) -> Result<Vec<Vec<u8>>, postcard::Error> {
+pub(in crate::replica) fn split_pack(pack: FrameworkHash, canonical: &[u8]) -> Vec<Vec<u8>> {
     let chunks: Vec<&[u8]> = canonical.chunks(MAX_PART_BYTES).collect();
     let total = u16::try_from(chunks.len()).unwrap_or(u16::MAX);
     (0..total)
         .zip(chunks)
         .map(|(number, bytes)| {
             let part = PackPart { pack, number, total, bytes: bytes.to_vec() };
-            Ok(compress(&postcard::to_stdvec(&part)?))
+            compress(&to_postcard(&part))
         })
         .collect()
 }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use muster_base::{ids::EnvelopeId, time::Timestamp};
+use muster_base::{encoding::to_postcard, ids::EnvelopeId, time::Timestamp};
 use muster_model::{control::op::ControlOp, rights::refusal::Refusal};
 
 use crate::{
@@ -45,8 +45,7 @@ impl Replica {
     }
 
     fn write_heads(&mut self, heads: BTreeSet<EnvelopeId>) -> Result<(), StoreError> {
-        self.store
-            .set_local_value(APPLIED_HEADS, &postcard::to_stdvec(&heads).unwrap_or_default())?;
+        self.store.set_local_value(APPLIED_HEADS, &to_postcard(&heads))?;
         self.state.views.set_applied_heads(heads);
         Ok(())
     }

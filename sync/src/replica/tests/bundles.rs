@@ -136,7 +136,8 @@ fn only_a_removal_that_an_owner_signed_is_reported_by_a_bundle() {
 
     // Muster refuses to write this revocation, so the test writes the envelope itself.
     let op = ControlOp::Revoke { cutoff: LogCutoff { device, heads: Vec::new() } };
-    let payload = ControlBody { parents: cleo.control().next_parents(), at: NOW, op }.encode();
+    let payload =
+        ControlBody { parents: cleo.control().next_parents(), at: NOW, op }.encode().unwrap();
     let key = &any_key(&cleo, control_key(&cleo));
     let id = cleo.write_envelope(EnvelopeKind::Control, StreamId::CONTROL, key, &payload).unwrap();
     let (records, _) = cleo.read_records(&[id], usize::MAX).unwrap();

@@ -25,7 +25,7 @@ fn the_admitting_device_can_not_change_the_name_of_the_new_member() {
     };
     assert_eq!(refusal(ben.commit_op(forged.clone(), NOW)), RejectReason::NoProof.into());
     let parents = ben.control().next_parents();
-    let payload = ControlBody { parents, at: NOW, op: forged }.encode();
+    let payload = ControlBody { parents, at: NOW, op: forged }.encode().unwrap();
     let key = &any_key(&ben, control_key(&ben));
     ben.write_envelope(EnvelopeKind::Control, StreamId::CONTROL, key, &payload).unwrap();
     send_records(&mut ben, &mut ana);

@@ -90,7 +90,7 @@ impl Team {
         pack.sort_all_objects();
         let bytes = serde_json::to_vec(&pack).unwrap();
         let framework = framework::canonical::hash(&bytes);
-        for part in split_pack(framework, &bytes).unwrap() {
+        for part in split_pack(framework, &bytes) {
             self.write(EnvelopeKind::Pack, StreamId::PACKS, &part);
         }
         let create =

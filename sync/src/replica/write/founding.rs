@@ -12,6 +12,7 @@ use muster_model::{
     rights::{checked_name, refusal::NamedItem},
 };
 
+use super::encode_control_body;
 use crate::{
     format::{
         crypto_provider::{CryptoProvider, SystemCrypto},
@@ -92,7 +93,8 @@ impl WorkspaceFounding {
         let mut writer = LogWriter { crypto, identity, workspace: None, head: LogHead::EMPTY };
         let kind = EnvelopeKind::Control;
         let stream = StreamId::CONTROL;
-        let genesis = writer.next_envelope(kind, stream, &shared.control, &genesis_op.encode())?;
+        let payload = encode_control_body(&genesis_op)?;
+        let genesis = writer.next_envelope(kind, stream, &shared.control, &payload)?;
         let workspace = genesis.workspace();
         writer.workspace = Some(workspace);
         let keys = writer.next_envelope(
@@ -103,7 +105,8 @@ impl WorkspaceFounding {
         )?;
         let op = shared.to_op(Role::Owner, RightsDigest::default());
         let key_op = ControlBody { parents: vec![genesis.id()], at: now, op };
-        let key_op = writer.next_envelope(kind, stream, &shared.control, &key_op.encode())?;
+        let payload = encode_control_body(&key_op)?;
+        let key_op = writer.next_envelope(kind, stream, &shared.control, &payload)?;
         Ok(Self { workspace, envelopes: vec![genesis, keys, key_op], recovery: recovery.to_text() })
     }
 }

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use data_encoding::BASE64;
 use muster_base::{
+    encoding::to_postcard,
     ids::{AssessmentId, DeviceId, KeyId, ReviewId},
     names::is_same_name,
     time::Timestamp,
@@ -297,7 +298,7 @@ impl Replica {
             .map_or(0, |it| it.sort_key)
             .saturating_add(1);
         let key = self.sealing_key(Audience::Facilitators, now)?;
-        let content = postcard::to_stdvec(&RequestBatch { sort_key, ..batch }).unwrap_or_default();
+        let content = to_postcard(&RequestBatch { sort_key, ..batch });
         let sealed = key.seal(self.crypto.random_bytes()?, &batch_context(assessment), &content);
         let edit = DossierEdit::Requests { key: key.id(), sealed: BASE64.encode(&sealed) };
         self.write_dossier(assessment, &[edit], now).map(drop)

@@ -8,7 +8,10 @@
 
 mod disconnect_reason;
 
-use muster_base::ids::{EnvelopeId, FileId};
+use muster_base::{
+    encoding::to_postcard,
+    ids::{EnvelopeId, FileId},
+};
 use serde::{Deserialize, Serialize};
 
 pub use self::disconnect_reason::DisconnectReason;
@@ -139,7 +142,7 @@ pub enum WireError {
 impl SyncMessage {
     /// Returns the bytes of the message, without the frame's length.
     pub fn encode(&self) -> Vec<u8> {
-        postcard::to_stdvec(self).unwrap_or_default()
+        to_postcard(self)
     }
 
     /// Returns the message with the frame's length before it.

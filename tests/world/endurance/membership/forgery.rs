@@ -1,6 +1,6 @@
 //! The attempt of a former member or facilitator to have the others seal with keys that they made.
 
-use muster_base::ids::StreamId;
+use muster_base::{encoding::to_postcard, ids::StreamId};
 use muster_model::control::op::{ControlBody, ControlOp, Role, WrappedKey};
 use muster_sync::{
     format::{
@@ -63,7 +63,7 @@ impl Team {
                 EnvelopeKind::Control,
                 StreamId::CONTROL,
                 &keys.control,
-                &body.encode(),
+                &to_postcard(&body),
             ),
             insider.forge_envelope(
                 EnvelopeKind::Keys,

@@ -11,6 +11,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{
+    encoding::to_json,
     exact::Exact,
     ids::{Name, NodeId, OptionId, ScaleId},
 };
@@ -307,7 +308,7 @@ impl<'a> LibraryQuestions<'a> {
         options.sort_by(|one, other| one.value.cmp(&other.value));
         let mut scale = build::new_scale(options, Permission::Allow);
         scale.na_option = na_option;
-        let key = serde_json::to_string(&scale).unwrap_or_default();
+        let key = to_json(&scale);
         let next = Name::nearest(&format!("choices-{}", self.scales.len() + 1));
         let name = self.scales.entry(key).or_insert(next).clone();
         builder.pack.scales.entry(name.clone()).or_insert(scale);

@@ -571,7 +571,8 @@ fn a_second_genesis_under_a_private_key_holds_up_no_removal() {
         recovery: mallory.identity().device_card(""),
         nonce: [0; 16],
     };
-    let body = ControlBody { parents: mallory.control().next_parents(), at: NOW, op }.encode();
+    let body =
+        ControlBody { parents: mallory.control().next_parents(), at: NOW, op }.encode().unwrap();
     mallory.write_keys(&copy).unwrap();
     mallory
         .write_envelope(EnvelopeKind::Control, StreamId::CONTROL, &SealingKey::forged(key), &body)

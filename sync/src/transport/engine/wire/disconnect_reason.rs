@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use muster_base::version::OtherFormat;
+use muster_base::{encoding::to_postcard, version::OtherFormat};
 use serde::{Deserialize, Serialize};
 
 use crate::format::encoding::decode_exact;
@@ -48,7 +48,7 @@ pub enum DisconnectReason {
 impl DisconnectReason {
     /// Returns its number on the wire: the byte by which postcard names the variant.
     pub fn to_code(&self) -> u32 {
-        let encoded = postcard::to_stdvec(self).unwrap_or_default();
+        let encoded = to_postcard(self);
         encoded.first().map_or(0, |code| u32::from(*code))
     }
 
