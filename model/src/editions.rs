@@ -274,8 +274,6 @@ pub struct MigrationRow {
     pub answers: usize,
     /// Number of answers that were migrated.
     pub taken_over: usize,
-    /// Whether respondents should check their answers because the question changed.
-    pub needs_confirmation: bool,
 }
 
 /// An answer that couldn't be migrated.
@@ -432,8 +430,7 @@ impl AnswerMigrator<'_> {
             }
         }
         self.migrate_question_data(inputs, &found);
-        let needs_confirmation = found.change != QuestionChange::Same && taken_over > 0;
-        MigrationRow { found, answers, taken_over, needs_confirmation }
+        MigrationRow { found, answers, taken_over }
     }
 
     fn add_answers(&mut self, after: &[NodeId], member: Option<MemberId>, answer: &Answer) {

@@ -4,7 +4,6 @@
 //! **Invariant:** a chart takes plain numbers and texts, never types of the model. It names colours only by their
 //! purpose.
 
-pub mod bars;
 pub mod colors;
 pub mod scene;
 pub mod scores;

@@ -144,10 +144,9 @@ fn a_migration_lists_migrated_and_skipped_answers() {
     let mut out = String::new();
     for it in &found.rows {
         let names = |it: &[NodeId]| it.iter().map(Name::as_str).collect::<Vec<_>>().join("+");
-        let look = if it.needs_confirmation { " look again" } else { "" };
         writeln!(
             out,
-            "{:?} {}→{}: {} of {}{look}",
+            "{:?} {}→{}: {} of {}",
             it.found.change,
             names(&it.found.before),
             names(&it.found.after),
@@ -167,9 +166,9 @@ fn a_migration_lists_migrated_and_skipped_answers() {
     let asked: Vec<&str> = found.inputs.assigned.iter().map(Name::as_str).collect();
     writeln!(out, "agreed {}, asked {}", agreed.join(" "), asked.join(" ")).unwrap();
     expect![[r"
-        Reworded a1→a1: 1 of 1 look again
-        Split a2→a2+a3: 3 of 3 look again
-        Merged b1+b2→b4: 2 of 5 look again
+        Reworded a1→a1: 1 of 1
+        Split a2→a2+a3: 3 of 3
+        Merged b1+b2→b4: 2 of 5
         New →b5: 0 of 0
         Removed b3→: 0 of 2
         b1 of 02020202: DifferentAnswers

@@ -87,16 +87,6 @@ pub struct GapAdvice {
     pub done: Vec<String>,
 }
 
-impl GapAdvice {
-    /// Returns a line for the actions that were done, and one for those that are planned, as far as there are any.
-    pub fn describe_actions(&self) -> Vec<String> {
-        let done = (!self.done.is_empty()).then(|| tr!("brief-done", names = self.done.join("; ")));
-        let planned = (!self.planned.is_empty())
-            .then(|| tr!("brief-planned", names = self.planned.join("; ")));
-        done.into_iter().chain(planned).collect()
-    }
-}
-
 /// Returns the description of `level` that is particular to the question. One that other questions share, such as “We do
 /// part of this”, says no more than the level's label.
 pub(super) fn own_anchor<'a>(

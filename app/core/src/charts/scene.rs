@@ -1,7 +1,7 @@
 //! Parts of a chart, independent of the output format: [`ChartScene`] with its marks, and helpers to draw them.
 
 use crate::{
-    charts::colors::{ChartColors, Color, SOFT},
+    charts::colors::{ChartColors, Color},
     text::i18n::tr,
 };
 
@@ -28,12 +28,10 @@ pub enum ChartInk {
     Muted,
     /// Grid and axes.
     Grid,
-    /// Background of empty areas, such as the unfilled track of a bar.
+    /// Background of empty areas.
     Well,
     /// The main data.
     Main,
-    /// Areas of the main data, such as a possible range.
-    MainSoft,
     /// Pale background of the part of an axis that belongs to a tier: `step` (0 is lowest) of `steps`.
     Band {
         step: usize,
@@ -49,14 +47,13 @@ impl ChartInk {
             Self::Muted => colors.muted,
             Self::Grid => colors.edge,
             Self::Well | Self::Band { step: 0, .. } => colors.well,
-            Self::Main | Self::MainSoft | Self::Band { .. } => colors.accent,
+            Self::Main | Self::Band { .. } => colors.accent,
         }
     }
 
     /// Returns its opacity from 0 to 1; `None` if it is opaque.
     pub fn opacity(self) -> Option<f32> {
         match self {
-            Self::MainSoft => Some(SOFT),
             Self::Band { step: 0, .. } => Some(0.6),
             Self::Band { step, steps } => Some(0.28 * to_f32(step) / to_f32(steps)),
             Self::Text | Self::Strong | Self::Muted | Self::Grid | Self::Well | Self::Main => None,

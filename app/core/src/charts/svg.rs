@@ -160,10 +160,11 @@ mod tests {
     }
 
     #[test]
-    fn soft_lines_are_translucent() {
-        let line = ChartMark::Line { points: Vec::new(), ink: ChartInk::MainSoft, width: 1.0 };
+    fn a_line_has_the_opacity_of_its_ink() {
+        let ink = ChartInk::Band { step: 0, steps: 3 };
+        let line = ChartMark::Line { points: Vec::new(), ink, width: 1.0 };
         let scene = ChartScene { title: String::new(), width: 9.0, height: 9.0, marks: vec![line] };
-        assert!(scene.svg().contains("stroke-opacity=\"0.2\""));
+        assert!(scene.svg().contains("stroke-opacity=\"0.6\""));
     }
 
     #[test]

@@ -104,9 +104,6 @@ pub const DOWNLOAD: Icon = Icon('\u{e0b2}');
 /// `ellipsis`.
 pub const ELLIPSIS: Icon = Icon('\u{e0b6}');
 
-/// `equal`.
-pub const EQUAL: Icon = Icon('\u{e1bd}');
-
 /// `eye`.
 pub const EYE: Icon = Icon('\u{e0ba}');
 
