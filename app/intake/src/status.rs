@@ -6,20 +6,11 @@ use muster_base::{
     ids::{ActionId, AssessmentId, ReviewId},
     names::is_same_name,
 };
-use muster_core::text::labels;
 use muster_model::{
     content::action::{Action, ActionAssignee},
     snapshot::Workspace,
 };
 use muster_scoring::framework::RoutineFigure;
-
-/// Returns the name of the owner of an action.
-pub fn owner_name(workspace: &Workspace, owner: &ActionAssignee) -> String {
-    match owner {
-        ActionAssignee::Member(member) => labels::member_label(workspace, *member).name,
-        ActionAssignee::Named(name) => name.clone(),
-    }
-}
 
 fn is_owned_by(action: &Action, owner: &ActionAssignee) -> bool {
     match (&action.owner, owner) {

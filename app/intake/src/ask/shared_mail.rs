@@ -23,7 +23,7 @@ use muster_scoring::framework::Node;
 use muster_sync::format::request_book::{FormOutline, FormPart, Letter};
 
 use super::request::{RequestContext, RequestText, spoken_name};
-use crate::{form, status::owner_name};
+use crate::form;
 
 /// Largest number of actions without an owner that the thanks name.
 const MAX_ACTIONS: usize = 5;
@@ -128,7 +128,7 @@ fn describe_work(workspace: &Workspace, work: &[&Action], today: Date) -> String
         let line = format!("- {} ({})", action.title, describe_due(action.due, today));
         match &action.owner {
             Some(owner) if !has_left(owner) => {
-                by_owner.entry(owner_name(workspace, owner)).or_default().push(line);
+                by_owner.entry(labels::action_owner(workspace, owner)).or_default().push(line);
             }
             Some(_) | None => unowned.push(line),
         }

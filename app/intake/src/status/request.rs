@@ -11,6 +11,7 @@ use muster_core::{
     text::{
         advice::Advice,
         i18n::{self, Locale, tr},
+        labels,
     },
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
@@ -26,7 +27,7 @@ use muster_sync::{
 };
 use muster_system::{local_time, output_files::Overwrite};
 
-use super::{figure_of, find_action, is_owned_by, owner_name, planning_assessment};
+use super::{figure_of, find_action, is_owned_by, planning_assessment};
 use crate::{
     ask::{
         AskTarget, RequestsWritten, describe_wrong_address, outbox,
@@ -108,7 +109,7 @@ pub(crate) fn list_overdue_lines(workspace: &Workspace) -> impl Iterator<Item = 
 
 /// Writes the mail for `request` in the current language.
 fn write_mail(workspace: &Workspace, request: &StatusRequest, address: &str) -> MailDraft {
-    let name = owner_name(workspace, &request.owner());
+    let name = labels::action_owner(workspace, &request.owner());
     let today = local_time::local_day(request.written);
     let mut paragraphs = vec![
         tr!("ask-hello", name = spoken_name(&name)),
@@ -170,10 +171,9 @@ impl UseCase for AskStatus {
         if self.owners.is_empty() {
             return Err(Advice::new(tr!("status-nobody"), tr!("status-nobody-remedy")).into());
         }
-        let wrong = self
-            .owners
-            .iter()
-            .find_map(|it| describe_wrong_address(&owner_name(seen, &it.owner), &it.address));
+        let wrong = self.owners.iter().find_map(|it| {
+            describe_wrong_address(&labels::action_owner(seen, &it.owner), &it.address)
+        });
         wrong.map_or(Ok(Preview::default()), |it| Err(Advice::new(it, "").into()))
     }
 

@@ -172,7 +172,7 @@ pub fn rows_of_owners(
     today: Date,
 ) -> Vec<AskRow> {
     let row = |it: AskedOwner| AskRow {
-        name: status::owner_name(workspace, &it.owner),
+        name: labels::action_owner(workspace, &it.owner),
         workload: status::request::describe_workload(&it, today),
         address: it.address.clone(),
         owner: Some(it),
