@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// Opacity of the areas in charts, so that the grid behind them is visible.
+/// Opacity of the soft edge around a level.
 pub const SOFT: f32 = 0.2;
 
 /// An opaque sRGB colour. It is displayed as `#rrggbb`.
