@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- app/packaging/metadata fills in the id, the homepage and the release. -->
 <component type="desktop-application">
-  <id>muster.desktop</id>
+  <id>@ID@</id>
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>MIT OR Apache-2.0</project_license>
   <name>Muster</name>
@@ -13,6 +14,7 @@
   <categories>
     <category>Office</category>
   </categories>
+  <url type="homepage">@HOMEPAGE@</url>
   <launchable type="desktop-id">muster.desktop</launchable>
   <provides>
     <binary>muster</binary>
@@ -23,6 +25,6 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
-    <release version="@VERSION@" date="@DATE@"/>
+    <release version="@VERSION@" type="@TYPE@" date="@DATE@"/>
   </releases>
 </component>

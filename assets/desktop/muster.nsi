@@ -1,5 +1,6 @@
 ; Installer for Windows, for the current user and without administrator rights (NSIS).
-; `app/packaging/windows-package` defines VERSION, FILES (the folder to install), ICON and OUT.
+; `app/packaging/windows-package` defines VERSION, NUMERIC_VERSION, FILES (the folder to install),
+; ICON and OUT.
 Target amd64-unicode
 Name "Muster"
 OutFile "${OUT}"
@@ -9,7 +10,7 @@ SetCompressor /SOLID lzma
 InstallDir "$LOCALAPPDATA\Programs\Muster"
 BrandingText "Muster ${VERSION}"
 
-VIProductVersion "${VERSION}.0"
+VIProductVersion "${NUMERIC_VERSION}.0"
 VIAddVersionKey ProductName "Muster"
 VIAddVersionKey FileDescription "Installer of Muster"
 VIAddVersionKey FileVersion "${VERSION}"
