@@ -1,5 +1,8 @@
 name: ci
-on: [push, pull_request]
+on:
+  # A tag starts only the release, which then doesn't wait for free runners.
+  push: { branches: ["**"] }
+  pull_request:
 permissions:
   contents: read
 jobs:

@@ -1,19 +1,26 @@
-# Packages for a tag such as v0.3.0, as a draft of a pre-release that a maintainer publishes.
+# Packages for a tag such as v0.5.0 or v0.5.0-rc.1, as a draft of a pre-release that a maintainer
+# publishes. A manual run on a branch does everything except create the draft.
 #
-# The Linux package was tested on Debian, and a development build of the Windows one under Wine. This workflow has never run,
-# nor has anything for macOS. Nothing is signed, so Windows and macOS warn before the first start.
+# "Releasing" in CONTRIBUTING.md says what has never run.
 name: release
 on:
   push:
     tags: ["v*"]
   workflow_dispatch:
-env:
-  RUSTUP_TOOLCHAIN: "1.95"
 permissions:
   contents: read
+defaults:
+  run: { shell: bash }
 jobs:
-  checks:
-    uses: ./.github/workflows/checks.yml
+  tests:
+    runs-on: ubuntu-latest
+    container:
+      image: rust:1.95-bookworm
+      options: --init # It reaps the processes that the tests detach.
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/run tests
 
   linux:
     runs-on: ubuntu-latest
@@ -23,11 +30,12 @@ jobs:
       - name: Check that Cargo.toml has the tag's version, a maintainer and an address
         if: github.ref_type == 'tag'
         run: |
-          grep -Fx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
-          grep '^authors = ' Cargo.toml
-          grep '^repository = "http' Cargo.toml
+          . app/packaging/metadata
+          fail() { echo "::error file=Cargo.toml::$1"; exit 1; }
+          [ "v${version:?}" = "$GITHUB_REF_NAME" ] || fail "The version is $version, but the tag is $GITHUB_REF_NAME"
+          [ -n "${maintainer:-}" ] || fail "Add authors"
+          [ -n "${github_owner:-}" ] || fail "Set repository to the address on GitHub"
       - run: git config --global --add safe.directory "$PWD"
-      - run: rustup toolchain install --profile minimal "$RUSTUP_TOOLCHAIN"
       - run: app/packaging/release dist
       - uses: actions/upload-artifact@v4
         with: { name: package-linux, path: dist/* }
@@ -37,8 +45,7 @@ jobs:
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v4
-      - run: git config --global --add safe.directory "$PWD"
-      - run: rustup toolchain install --profile minimal --target x86_64-pc-windows-gnu "$RUSTUP_TOOLCHAIN"
+      - run: rustup target add x86_64-pc-windows-gnu
       - run: app/packaging/windows-package dist
       - uses: actions/upload-artifact@v4
         with: { name: package-windows, path: dist/* }
@@ -46,50 +53,45 @@ jobs:
   windows-start:
     needs: windows
     runs-on: windows-latest
+    timeout-minutes: 20
     steps:
       - uses: actions/download-artifact@v4
         with: { name: package-windows }
-      - run: |
+      - shell: pwsh
+        run: |
           Start-Process -Wait (Get-Item *-setup.exe) /S
           & "$env:LOCALAPPDATA/Programs/Muster/muster.exe" demo --no-window
 
   macos:
     runs-on: macos-latest
-    timeout-minutes: 120
+    timeout-minutes: 240
+    env:
+      RUSTUP_TOOLCHAIN: "1.95"
     steps:
       - uses: actions/checkout@v4
-      - run: |
-          rustup toolchain install --profile minimal --target aarch64-apple-darwin,x86_64-apple-darwin "$RUSTUP_TOOLCHAIN"
-          cargo build --release --locked -p muster --target aarch64-apple-darwin --target x86_64-apple-darwin
-          app=Muster.app/Contents
-          mkdir -p $app/MacOS $app/Resources muster.iconset dist
-          lipo -create target/{aarch64,x86_64}-apple-darwin/release/muster -output $app/MacOS/muster
-          python3 app/packaging/licences $app/Resources aarch64-apple-darwin
-          mv $app/Resources/sbom.cdx.json dist/muster-macos.cdx.json
-          for size in 128 256; do cp assets/desktop/muster-$size.png muster.iconset/icon_${size}x$size.png; done
-          iconutil -c icns muster.iconset -o $app/Resources/muster.icns
-          # The system ties permissions and the keychain to the id, so it must never change.
-          sed "s/@VERSION@/${GITHUB_REF_NAME#v}/; s/@ID@/io.github.${{ github.repository_owner }}.muster/" app/packaging/Info.plist > $app/Info.plist
-          # macOS announces a double-clicked file by an event that the window's library doesn't pass on. An applet takes it.
-          opener=$app/Applications/Muster.app
-          mkdir $app/Applications && osacompile -o $opener app/packaging/open-files.applescript
-          plutil -replace CFBundleIdentifier -string io.github.${{ github.repository_owner }}.muster.opener $opener/Contents/Info.plist
-          plutil -replace LSUIElement -bool true $opener/Contents/Info.plist
-          plutil -replace CFBundleDocumentTypes -json '[{"CFBundleTypeName": "Muster file", "CFBundleTypeRole": "Viewer", "LSHandlerRank": "Owner",
-            "CFBundleTypeExtensions": ["muster-ticket", "muster-request", "muster-bundle"]}]' $opener/Contents/Info.plist
-          codesign --force --sign - $opener
-          codesign --force --deep --sign - Muster.app
-          $app/MacOS/muster demo --no-window
-          ditto -c -k --keepParent Muster.app dist/muster-macos-universal.zip
+      - run: rustup toolchain install --profile minimal --target aarch64-apple-darwin,x86_64-apple-darwin "$RUSTUP_TOOLCHAIN"
+      - run: app/packaging/macos-package dist
       - uses: actions/upload-artifact@v4
         with: { name: package-macos, path: dist/* }
 
+  macos-start:
+    needs: macos
+    runs-on: macos-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/download-artifact@v4
+        with: { name: package-macos }
+      - run: |
+          hdiutil attach -nobrowse ./*.dmg
+          /Volumes/Muster/Muster.app/Contents/MacOS/muster demo --no-window
+
   publish:
-    # The macOS package is included if it could be built.
+    # The macOS package is included if it could be built. The two jobs that start a package block
+    # nothing: the maintainer looks at them before publishing the draft.
     if: >-
-      !cancelled() && github.ref_type == 'tag' && needs.checks.result == 'success'
-      && needs.linux.result == 'success' && needs.windows-start.result == 'success'
-    needs: [checks, linux, windows-start, macos]
+      !cancelled() && needs.tests.result == 'success'
+      && needs.linux.result == 'success' && needs.windows.result == 'success'
+    needs: [tests, linux, windows, macos]
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -97,8 +99,16 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with: { pattern: "package-*", path: dist, merge-multiple: true }
-      - run: |
+      - name: Write the notes and the checksums
+        # The notes are the changelog's first section, so a trial version needs none of its own.
+        run: |
           awk '/^## / { section++; next } section == 1' CHANGELOG.md > notes.md
-          cd dist && rm -f SHA256SUMS && sha256sum -- * > ../SHA256SUMS && mv ../SHA256SUMS .
-          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --prerelease --notes-file ../notes.md --title "Muster ${GITHUB_REF_NAME#v}" ./*
+          cd dist
+          rm -f SHA256SUMS
+          sha256sum -- * | tee ../SHA256SUMS
+      - name: Create the draft
+        if: github.ref_type == 'tag'
+        run: >-
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --prerelease
+          --title "Muster ${GITHUB_REF_NAME#v}" --notes-file notes.md dist/* SHA256SUMS
         env: { GH_TOKEN: "${{ github.token }}" }
