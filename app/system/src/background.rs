@@ -48,7 +48,7 @@ const LOCK_FILE: &str = "background.lock";
 /// State of background sync for one data folder.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum BackgroundState {
-    /// This data folder has none: it is named, portable or a demo.
+    /// The data folder is named, portable or a demo, or the program isn't installed yet.
     #[default]
     Unavailable,
     /// The computer's settings file rules it out.
@@ -79,6 +79,7 @@ pub struct BackgroundSync {
 
 impl BackgroundSync {
     /// Returns the one with the user's real login entry; `None` unless `data_dir` is their default data folder.
+    /// A program that macOS runs from a temporary path has none either.
     pub fn of_user(data_dir: &Path) -> Option<Self> {
         if DataLocation::of(data_dir).kind != DataFolderKind::UserDefault {
             return None;

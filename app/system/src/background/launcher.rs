@@ -38,9 +38,14 @@ pub(super) struct SystemLauncher {
 }
 
 impl SystemLauncher {
-    /// Returns `None` if the program's path can't be written into a login entry.
+    /// Returns `None` if the program's path can't be written into a login entry, or won't last.
     pub(super) fn new() -> Option<Self> {
         let program = env::current_exe().ok()?;
+        if is_temporary(&program) {
+            // The entry would start nothing after a restart, and would replace that of an
+            // installed copy.
+            return None;
+        }
         let entry = LoginEntry::new(&program)?;
         Some(Self { program, entry })
     }
@@ -68,6 +73,14 @@ impl Launcher for SystemLauncher {
     }
 }
 
+/// Returns whether macOS runs `program` from Muster's disk image, or from the random folder that it
+/// uses for a download that hasn't been moved yet.
+fn is_temporary(program: &Path) -> bool {
+    // `app/packaging/macos-package` names the volume. macOS adds a number if that name is taken.
+    let path = program.to_string_lossy();
+    path.starts_with("/Volumes/Muster") || path.contains("/AppTranslocation/")
+}
+
 /// Starts Muster in a process that outlives this one.
 pub(super) fn start_detached(program: &Path, arguments: &[&str]) -> io::Result<()> {
     let mut command = Command::new(program);
@@ -84,4 +97,21 @@ pub(super) fn start_detached(program: &Path, arguments: &[&str]) -> io::Result<(
     }
     let mut process = command.spawn()?;
     thread::Builder::new().name("child process".to_owned()).spawn(move || process.wait()).map(drop)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_installed_program_gets_a_login_entry_on_macos() {
+        let is_temporary_in = |folder: &str| {
+            is_temporary(Path::new(&format!("{folder}/Muster.app/Contents/MacOS/muster")))
+        };
+        assert!(is_temporary_in("/Volumes/Muster"));
+        assert!(is_temporary_in("/Volumes/Muster 1"));
+        assert!(is_temporary_in("/private/var/folders/k2/x7/T/AppTranslocation/5F0C-41D2/d"));
+        assert!(!is_temporary_in("/Applications"));
+        assert!(!is_temporary_in("/Volumes/Second disk/Applications"));
+    }
 }
