@@ -42,7 +42,10 @@ pub(super) fn choose_level(
     }
 }
 
-/// Saves `value` as the answer, with the typed note and evidence.
+/// Saves `value` as the answer, with the typed note, evidence and day of a test.
+///
+/// Saving resets the fields to the saved answer. Input that the answer doesn't hold is put back
+/// afterwards: an invalid day, or the space around the note.
 pub(super) fn save_value(
     question: &CurrentQuestion<'_>,
     cx: &mut PageContext<'_, AnswerDraft>,
@@ -50,41 +53,44 @@ pub(super) fn save_value(
 ) {
     // The note is saved by itself, so that it stays if the level is undone.
     super::save_note(cx, question.place, question.now);
+
     let stored = question.card.answer.as_ref();
     let fields = editor::current_fields(cx, question);
-    let note = fields.note.clone();
+    let typed_note = fields.note.clone();
     let today = local_time::local_day(cx.now);
-    let is_valid = |it: &Answer| it.future_day(today).is_none();
-    let mut invalid_day = None;
-    let answer =
-        fields.build_answer(value.clone(), None, stored, today).ok().filter(is_valid).or_else(
-            || {
-                // An invalid day doesn't prevent saving the level. It stays in its field.
-                invalid_day = Some(fields.day.clone());
-                let without_day = AnswerFields { day: String::new(), ..fields };
-                without_day.build_answer(value, None, stored, today).ok()
-            },
-        );
-    let Some(answer) = answer else { return };
-    // A document or test supported only the previous level. Tell the user if the basis was reset for that reason.
-    if let Some(stored) =
-        stored.filter(|it| it.basis != answer.basis && answer.basis == AnswerBasis::Claimed)
-    {
-        let basis = labels::describe_basis(stored.basis, &stored.evidence);
+    let (answer, invalid_day) = match fields.build_answer(value.clone(), None, stored, today) {
+        Ok(answer) if answer.future_day(today).is_none() => (answer, None),
+        // A day that is unreadable or in the future doesn't prevent saving the level.
+        Ok(_) | Err(_) => {
+            let without_day = AnswerFields { day: String::new(), ..fields };
+            let Ok(answer) = without_day.build_answer(value, None, stored, today) else { return };
+            (answer, Some(fields.day))
+        }
+    };
+    if let Some(stored) = stored {
+        report_dropped_basis(cx, stored, &answer);
+    }
+    change_answer(question, cx, answer.clone());
+
+    if let Some(day) = invalid_day {
+        // The day stays in its field as unsaved input, so that the user can correct it.
+        let typed = AnswerFields { day, dirty: true, ..AnswerFields::new(Some(&answer)) };
+        cx.drafts.typed.insert(question.place.clone(), typed);
+    } else if typed_note != answer.note && typed_note.trim() == answer.note {
+        // The user may be in the middle of a sentence, so a space at the end stays in the field.
+        let typed = AnswerFields { note: typed_note, ..AnswerFields::new(Some(&answer)) };
+        cx.drafts.typed.insert(question.place.clone(), typed);
+    }
+}
+
+/// Tells the user if `old` rested on a document or a test, and `new` is only claimed. A document or
+/// test supports one level, so choosing another resets the basis.
+fn report_dropped_basis(cx: &mut PageContext<'_, AnswerDraft>, old: &Answer, new: &Answer) {
+    if old.basis != AnswerBasis::Claimed && new.basis == AnswerBasis::Claimed {
+        let basis = labels::describe_basis(old.basis, &old.evidence);
         let headline = tr!("answer-basis-dropped", basis = basis);
         let remedy = tr!("answer-basis-dropped-remedy").to_owned();
         cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy));
-    }
-    change_answer(question, cx, answer.clone());
-    if let Some(day) = invalid_day {
-        let typed = AnswerFields { day, dirty: true, ..AnswerFields::new(Some(&answer)) };
-        cx.drafts.typed.insert(question.place.clone(), typed);
-    } else if note != answer.note && note.trim() == answer.note {
-        // The user may be in the middle of a sentence, so a space at the end stays in the field.
-        cx.drafts.typed.insert(
-            question.place.clone(),
-            AnswerFields { note, ..AnswerFields::new(Some(&answer)) },
-        );
     }
 }
 
