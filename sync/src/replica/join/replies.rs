@@ -1,8 +1,22 @@
-//! *Replies*: the answers of a [sitting](super::sitting), on their way to a facilitator inside a request file.
+//! *Replies*: answers that an invited person sends before their device is admitted.
 //!
-//! A reply is sealed for the facilitators' group key. The first facilitator to open it stores the sender's envelopes, and
-//! adds the submission with its keys to the log, under the current group key. So every facilitator's device gets it, also a later
-//! or a restored one. Once the sender is admitted, any of them delivers the submission to the control history.
+//! An invitation can carry the questions, so the invitee can answer at once. The time until the
+//! admission is called a [sitting](super::sitting). In it, the device writes ordinary envelopes,
+//! but can't add a submission to the control history. A facilitator does that for it:
+//!
+//! 1. **Pack.** The device signs a [`Reply`] with its envelopes, their two keys and a *claim*: the
+//!    submission that it would have written. It encrypts the reply for the facilitators' group key,
+//!    and puts it into the *request file*, with which it asks to join.
+//! 2. **Open.** A facilitator's device decrypts and verifies the reply.
+//! 3. **Keep.** That device stores the sender's envelopes, and adds the rest of the reply to the
+//!    log, under the current group key. So every facilitator's device gets it, also a later or a
+//!    restored one.
+//! 4. **Deliver.** Once the sender is admitted, any of these devices writes the claim to the
+//!    control history as a `DeliverReply`, and shares the two keys with their readers.
+//!
+//! A device may reply several times. Each reply has the device's whole log, so the longest is the
+//! latest. A reply is *settled* when there is nothing left to do: it or a later submission is in
+//! the control history, or it can never count.
 //!
 //! **Invariant:** the keys of a reply open nothing before its author is admitted.
 
@@ -50,12 +64,19 @@ const MAX_REPLY: usize = 8 << 20;
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Reply {
     pub(in crate::replica) invite: InviteId,
+    /// The sender's device, with its public keys.
     pub(in crate::replica) card: DeviceCard,
+    /// The submission that a facilitator is asked to deliver.
     pub(crate) claim: ReplyClaim,
+    /// Signatures over `card` and `claim`, by the invitation's key and by the device. They let all
+    /// members verify that the facilitator has changed nothing.
     pub(in crate::replica) proof: Vec<u8>,
+    /// The key of the levels.
     pub(in crate::replica) lane_key: [u8; 32],
+    /// The key of the notes and other free text.
     pub(in crate::replica) text_key: [u8; 32],
-    /// The whole log of the device, in its order.
+    /// The whole log of the device, in its order. Empty in a kept reply, whose envelopes are
+    /// stored separately.
     #[serde(with = "byte_strings")]
     pub(in crate::replica) records: Vec<Vec<u8>>,
 }
@@ -91,45 +112,55 @@ impl Reply {
         [statement.signature.as_slice(), &content].concat()
     }
 
-    /// Reads a reply; `None` unless it is complete, and one device with the ticket has signed all of it.
+    /// Reads the output of [`Self::sign`]. Returns `None` unless the reply is complete, and one
+    /// device that holds the invitation has signed all of it.
     pub fn parse(workspace: WorkspaceId, bytes: &[u8]) -> Option<Self> {
-        let (signature, content) =
-            bytes.split_first_chunk().filter(|_| bytes.len() <= MAX_REPLY)?;
-        let reply: Self = decode_exact(content)?;
-        let Self { card, claim, .. } = &reply;
-        let mut length = 0;
-        let mut last = NO_PREV;
-        for record in &reply.records {
-            let envelope = SealedEnvelope::parse(record).ok()?.verify(workspace).ok()?;
-            let header = envelope.header();
-            let is_answer = matches!(header.kind, EnvelopeKind::Lane | EnvelopeKind::FreeText);
-            if header.author != card.device
-                || header.prev != last
-                || !is_answer
-                || envelope.is_bare()
-            {
-                return None;
-            }
-            length = header.seq;
-            last = envelope.id();
+        if bytes.len() > MAX_REPLY {
+            return None;
         }
-        let statement = SignedStatement { author: card.device, signature: *signature };
-        let is_valid = length == claim.length
+        let (signature, content) = bytes.split_first_chunk()?;
+        let reply: Self = decode_exact(content)?;
+        let statement = SignedStatement { author: reply.card.device, signature: *signature };
+        let is_valid = reply.has_complete_log(workspace)
             && statement.is_valid_for(&signed_bytes(workspace, content))
-            && reply.is_proven(&SystemCrypto, workspace);
+            && reply.has_valid_claim(&SystemCrypto, workspace);
         is_valid.then_some(reply)
     }
 
-    /// Reads the payload of an [`EnvelopeKind::Reply`].
+    /// Returns whether `records` is the sender's log, from its start to the length in the claim.
+    fn has_complete_log(&self, workspace: WorkspaceId) -> bool {
+        let mut length = 0;
+        let mut previous = NO_PREV;
+        for record in &self.records {
+            let Ok(sealed) = SealedEnvelope::parse(record) else { return false };
+            let Ok(envelope) = sealed.verify(workspace) else { return false };
+            let header = envelope.header();
+            let continues_log = header.author == self.card.device && header.prev == previous;
+            // Before its admission, a device writes nothing but levels and free text.
+            let is_answer = matches!(header.kind, EnvelopeKind::Lane | EnvelopeKind::FreeText);
+            // A bare envelope has a valid signature, but lacks its content.
+            if !continues_log || !is_answer || envelope.is_bare() {
+                return false;
+            }
+            length = header.seq;
+            previous = envelope.id();
+        }
+        length == self.claim.length
+    }
+
+    /// Reads a kept reply: the payload of an [`EnvelopeKind::Reply`].
     pub(in crate::replica) fn parse_kept(
         crypto: &dyn CryptoProvider,
         workspace: WorkspaceId,
         payload: &[u8],
     ) -> Option<Self> {
-        decode_exact(payload).filter(|it: &Self| it.is_proven(crypto, workspace))
+        let reply: Self = decode_exact(payload)?;
+        reply.has_valid_claim(crypto, workspace).then_some(reply)
     }
 
-    fn is_proven(&self, crypto: &dyn CryptoProvider, workspace: WorkspaceId) -> bool {
+    /// Returns whether the holder of the invitation signed the claim, and `lane_key` is the key
+    /// that it names.
+    fn has_valid_claim(&self, crypto: &dyn CryptoProvider, workspace: WorkspaceId) -> bool {
         let Self { invite, card, claim, proof, .. } = self;
         let claimed = JoinClaim { invite, card, claimant: Claimant::Respondent(claim), proof };
         claim.heads.len() <= MAX_HEADS
@@ -137,6 +168,7 @@ impl Reply {
             && ticket::verify_claim(crypto, workspace, &claimed)
     }
 
+    /// Returns the operation that delivers this reply.
     pub(in crate::replica) fn to_op(&self) -> ControlOp {
         ControlOp::DeliverReply {
             invite: self.invite,
@@ -169,8 +201,12 @@ impl Replica {
     ) -> Result<Vec<u8>, TransferError> {
         let mut sitting = self.state.sitting.clone().ok_or(Refusal::MemberAlready)?;
         let mut file = self.pack_request()?;
-        let submitted = sitting.submissions.pop().zip(sitting.questionnaire);
-        let Some((claim, asked)) = submitted.filter(|_| self.is_provisional()) else {
+        // A device that has the real control history sends no more replies.
+        if !self.is_provisional() {
+            return Ok(file.encode());
+        }
+        let (Some(claim), Some(questionnaire)) = (sitting.submissions.pop(), sitting.questionnaire)
+        else {
             return Ok(file.encode());
         };
         let JoinRequest { invite, card, .. } = sitting.request;
@@ -194,7 +230,7 @@ impl Replica {
         if signed.len() > MAX_REPLY {
             return Err(BundleError::TooLarge.into());
         }
-        let lock = BundleLock::GroupKey(asked.group_key, &asked.group_recipient);
+        let lock = BundleLock::GroupKey(questionnaire.group_key, &questionnaire.group_recipient);
         let content = BundleContent { records: &[signed], files, receipt: None };
         file.reply = Some(bundle::pack_bundle(self.workspace, now, &lock, content, &[])?);
         Ok(file.encode())
@@ -210,32 +246,40 @@ impl Replica {
         file: &RequestFile,
         request: &JoinRequest,
     ) -> Result<Option<OpenedReply>, BundleError> {
-        let opened = match file.reply.as_ref().map(|it| self.open_bundle(it, None)) {
-            Some(Ok(opened)) if self.my_role() >= Some(Role::Facilitator) => opened,
-            None | Some(Ok(_) | Err(BundleError::NotForUs)) => return Ok(None),
-            Some(Err(_)) => return Err(BundleError::Damaged),
+        let Some(bundle) = &file.reply else { return Ok(None) };
+        let opened = match self.open_bundle(bundle, None) {
+            Ok(opened) => opened,
+            // Any member may pass on a request, but the reply is encrypted for facilitators.
+            Err(BundleError::NotForUs) => return Ok(None),
+            Err(_) => return Err(BundleError::Damaged),
         };
-        match opened.records.first().and_then(|it| Reply::parse(self.workspace, it)) {
-            Some(reply)
-                if reply.invite == request.invite
-                    && reply.card == request.card
-                    && self.control().invites.contains_key(&reply.invite) =>
-            {
-                Ok(Some(OpenedReply { reply, files: opened.files }))
-            }
-            Some(_) | None => Err(BundleError::Damaged),
+        // A former facilitator may still hold the group key.
+        if self.my_role() < Some(Role::Facilitator) {
+            return Ok(None);
         }
+        let signed = opened.records.first().ok_or(BundleError::Damaged)?;
+        let reply = Reply::parse(self.workspace, signed).ok_or(BundleError::Damaged)?;
+        let belongs_to_request = reply.invite == request.invite && reply.card == request.card;
+        // The proof holds for any invitation key, including one that the sender made up.
+        if !belongs_to_request || !self.control().invites.contains_key(&reply.invite) {
+            return Err(BundleError::Damaged);
+        }
+        Ok(Some(OpenedReply { reply, files: opened.files }))
     }
 
+    /// Returns whether `reply` was delivered or replaced, or can never count.
     fn is_settled(&self, reply: &Reply) -> bool {
         self.control().is_reply_settled(reply.invite, reply.card.device, &reply.claim)
     }
 
     /// Returns whether the log has this reply of `device` or a later one, or doesn't need it.
     pub(crate) fn has_reply(&self, invite: InviteId, device: DeviceId, claim: &ReplyClaim) -> bool {
-        self.control().is_reply_settled(invite, device, claim)
-            || self.has_records_of(device, claim)
-                && self.replies_of(device).any(|it| it.claim.length >= claim.length)
+        if self.control().is_reply_settled(invite, device, claim) {
+            return true;
+        }
+        // A kept reply and the sender's envelopes sync separately, so either may be missing.
+        self.has_records_of(device, claim)
+            && self.replies_of(device).any(|it| it.claim.length >= claim.length)
     }
 
     /// Returns the devices that ask to join, and whose reply is in the log.
@@ -244,10 +288,12 @@ impl Replica {
         waiting.filter(|it| self.replies_of(*it).next().is_some()).collect()
     }
 
+    /// Returns the replies of `device` that are in the log.
     fn replies_of(&self, device: DeviceId) -> impl Iterator<Item = &Reply> {
         self.state.replies.iter().filter(move |it| it.card.device == device)
     }
 
+    /// Returns whether the log of `device` is here up to the length in `claim`.
     fn has_records_of(&self, device: DeviceId, claim: &ReplyClaim) -> bool {
         self.state.device_logs.log_head(device).seq >= claim.length
     }
@@ -260,9 +306,11 @@ impl Replica {
         if self.is_settled(reply) || !self.may_keep(reply, now) {
             return Ok(false);
         }
+        // A reply can only be delivered with all its envelopes.
         if self.accept_records(&reply.records)?.iter().any(Result::is_err) {
             return Ok(false);
         }
+        // The same file may be opened again, or by several facilitators.
         if !self.has_reply(reply.invite, device, &reply.claim) {
             let payload = postcard::to_stdvec(&Reply { records: Vec::new(), ..reply.clone() })
                 .unwrap_or_default();
@@ -274,21 +322,30 @@ impl Replica {
         Ok(true)
     }
 
-    /// Returns whether the sender is admitted, or waits and has written as the invited person. Those who wait may fill half
-    /// the quota of unknown devices.
+    /// Returns whether `reply` may be added to the log. Anyone with an invitation can send replies,
+    /// so there are limits until the sender is admitted.
     fn may_keep(&self, reply: &Reply, now: Timestamp) -> bool {
         let control = self.control();
         let device = reply.card.device;
         let Some(request) = control.requests.get(&device) else {
+            // The sender isn't waiting for a decision, so it has to be admitted already.
             return control.devices.contains_key(&device);
         };
-        let known = control.invites.get(&request.invite).and_then(|it| it.member);
+        // The sender may answer only as the member that it would become: the one whom the
+        // invitation names, or else a new one.
+        let named_member = control.invites.get(&request.invite).and_then(|it| it.member);
+        let future_member = named_member.unwrap_or_else(|| MemberId::of_first_device(device));
+        if reply.claim.member != future_member
+            || control.invitation_end(reply.invite, now).is_some()
+            || self.replies_of(device).count() >= MAX_KEPT
+        {
+            return false;
+        }
+        // All devices that were never admitted share one quota. Replies may fill half of it.
         let mut quota = self.state.quota.for_batch(|it| self.is_known(it));
         quota.max_unknown /= 2;
-        reply.claim.member == known.unwrap_or_else(|| MemberId::of_first_device(device))
-            && control.invitation_end(reply.invite, now).is_none()
-            && self.replies_of(device).count() < MAX_KEPT
-            && quota.count_record(None, reply.records.iter().map(Vec::len).sum())
+        let bytes = reply.records.iter().map(Vec::len).sum();
+        quota.count_record(None, bytes)
     }
 
     /// Delivers the latest reply of each admitted device, unless it is settled. Returns whether anything was written.
@@ -298,6 +355,7 @@ impl Replica {
     ) -> Result<bool, WriteError> {
         let mut due: Vec<Reply> =
             self.state.replies.iter().filter(|it| self.can_deliver(it)).cloned().collect();
+        // The longest reply of each device sorts first, and contains the earlier ones.
         due.sort_by_key(|it| (it.card.device, std::cmp::Reverse(it.claim.length)));
         due.dedup_by_key(|it| it.card.device);
         for reply in &due {
@@ -306,6 +364,7 @@ impl Replica {
         Ok(!due.is_empty())
     }
 
+    /// Returns whether this device may deliver `reply` now, and has all its envelopes.
     fn can_deliver(&self, reply: &Reply) -> bool {
         let control = self.control();
         self.my_role() >= Some(Role::Facilitator)
@@ -315,19 +374,14 @@ impl Replica {
             && self.has_records_of(reply.card.device, &reply.claim)
     }
 
-    /// Delivers and counts the reply of `device`, which the user has just accepted, if collecting has ended.
+    /// Delivers and counts the latest reply of `device`, which the user has just accepted, if
+    /// collecting has ended. From then on, a delivered submission counts only with another reveal.
     pub(super) fn count_late_reply(
         &mut self,
         device: DeviceId,
         now: Timestamp,
     ) -> Result<Vec<EnvelopeId>, WriteError> {
-        let late = self.replies_of(device).filter(|reply| {
-            self.can_deliver(reply)
-                && self
-                    .control()
-                    .review(reply.claim.review)
-                    .is_some_and(|it| it.state == ReviewState::Revealed)
-        });
+        let late = self.replies_of(device).filter(|it| self.can_deliver(it) && self.is_late(it));
         let Some(reply) = late.max_by_key(|it| it.claim.length).cloned() else {
             return Ok(Vec::new());
         };
@@ -335,14 +389,23 @@ impl Replica {
         self.count_submission(reply.claim.review, reply.claim.member, now)
     }
 
+    /// Returns whether the review of `reply` has moved on from collecting to its discussion.
+    fn is_late(&self, reply: &Reply) -> bool {
+        let review = self.control().review(reply.claim.review);
+        review.is_some_and(|it| it.state == ReviewState::Revealed)
+    }
+
+    /// Writes the submission of `reply` to the control history, and shares its keys.
     fn deliver_reply(&mut self, reply: &Reply, now: Timestamp) -> Result<(), WriteError> {
         let review = reply.claim.review;
         let member = reply.claim.member;
         self.write_op(reply.to_op(), now)?;
         self.announce_key(review, member, &ContentKey::from_bytes(reply.lane_key), now)?;
-        // The text of an earlier reply may count. Otherwise it has to be read, so that its files are erased with it.
+        // Each reply may have its own text key, and all are shared. The text of an earlier reply
+        // may count. Even if it doesn't, it has to be read, so that its files are erased with it.
         let kept = self.replies_of(reply.card.device).filter(|it| it.claim.review == review);
-        for key in kept.map(|it| it.text_key).collect::<BTreeSet<_>>() {
+        let text_keys: BTreeSet<_> = kept.map(|it| it.text_key).collect();
+        for key in text_keys {
             self.share_personal_key(Personal::Notes(member), &ContentKey::from_bytes(key), now)?;
         }
         Ok(())
