@@ -42,6 +42,10 @@ const MAX_WORDS: usize = 12;
 const MAX_CHOICES: usize = 6;
 /// Longest level in bytes.
 const MAX_LEVEL_TEXT: usize = 160;
+/// The [rank](heading_rank) of a heading such as “Answer”, which leaves no doubt.
+const ANSWER_RANK: usize = 6;
+/// The rank of a heading such as “Level”, which may name the answer or something else.
+const VAGUE_RANK: usize = 1;
 
 /// Returns whether `text` has a word that says what a column holds.
 pub(super) fn has_heading_word(text: &str) -> bool {
@@ -440,32 +444,56 @@ impl<'a> ColumnProposer<'a> {
 
     /// Returns the column that most likely has the answers, with a figure for its fit.
     fn find_level_column(&self) -> Option<(usize, usize)> {
-        // Beside a clear heading, even of an empty column, “Level” is the level that a question belongs to.
-        let has_clear_heading = self.table.headings.iter().any(|it| heading_rank(it) > Some(4));
-        let fit = |column: usize| {
-            let rank = heading_rank(self.table.heading(column))
-                .filter(|it| *it > usize::from(has_clear_heading))?;
-            let cells = self.rows.iter().map(|(row, scale)| (row.cell(column).trim(), *scale));
-            let cells: Vec<_> =
-                cells.filter(|(it, _)| (1..MAX_LEVEL_TEXT).contains(&it.len())).collect();
-            let distinct: BTreeSet<&str> = cells.iter().map(|(it, _)| *it).collect();
-            let resemblance = cells.iter().map(|(text, scale)| levels::resemblance(scale, text));
-            let fit = cells.len().saturating_mul(rank).saturating_add(resemblance.sum());
-            // Formulas that refer to an empty form give zeros.
-            let fit = if distinct.iter().eq(&["0"]) { 1 } else { fit };
-            (fit > 0
-                && distinct.len() <= MAX_VALUES
-                && (rank > 4
-                    || self.has_levels(column)
-                    || distinct.len() <= MAX_WORDS
-                        && !most(self.cells(column), levels::is_sentence)))
-            .then_some((column, fit))
-        };
-        let candidates: Vec<(usize, usize)> = self.unused().rev().filter_map(fit).collect();
-        let is_outranked =
-            |column: usize| candidates.iter().any(|&(other, _)| self.outranks(other, column));
-        let best = candidates.iter().filter(|&&(column, _)| !is_outranked(column));
-        best.max_by_key(|(_, fit)| *fit).or(candidates.last()).copied()
+        // Beside a clear heading, even of an empty column, “Level” is the level that a question
+        // belongs to.
+        let has_clear_heading =
+            self.table.headings.iter().any(|it| heading_rank(it) == Some(ANSWER_RANK));
+        let min_rank = if has_clear_heading { VAGUE_RANK + 1 } else { VAGUE_RANK };
+
+        // From the right, because `max_by_key` takes the last of equals, and the leftmost must win.
+        let mut candidates = Vec::new();
+        for column in self.unused().rev() {
+            if let Some(rank) = heading_rank(self.table.heading(column))
+                && rank >= min_rank
+                && let Some(fit) = self.fit_as_level_column(column, rank)
+            {
+                candidates.push((column, fit));
+            }
+        }
+        let unbeaten = candidates.iter().filter(|&&(column, _)| {
+            !candidates.iter().any(|&(other, _)| self.outranks(other, column))
+        });
+        // If every candidate is outranked by another, the leftmost is taken.
+        unbeaten.max_by_key(|(_, fit)| *fit).or(candidates.last()).copied()
+    }
+
+    /// Returns a figure that is higher the more `column`, whose heading has `rank`, looks like the
+    /// answers; `None` if it can't have them.
+    fn fit_as_level_column(&self, column: usize, rank: usize) -> Option<usize> {
+        let mut distinct = BTreeSet::new();
+        let mut fit = 0_usize;
+        for (row, scale) in &self.rows {
+            let text = row.cell(column).trim();
+            if (1..MAX_LEVEL_TEXT).contains(&text.len()) {
+                distinct.insert(text);
+                // Each filled cell counts, and more so under a clear heading or with a known level.
+                fit = fit.saturating_add(rank).saturating_add(levels::resemblance(scale, text));
+            }
+        }
+        // Formulas that refer to an empty form give zeros, so any real column has to beat them.
+        if distinct.iter().eq(&["0"]) {
+            fit = 1;
+        }
+        if fit == 0 || distinct.len() > MAX_VALUES {
+            return None;
+        }
+        if rank == ANSWER_RANK || self.has_levels(column) {
+            return Some(fit);
+        }
+        // Unknown words may be levels if they are few and short. Otherwise they are descriptions.
+        let may_be_levels =
+            distinct.len() <= MAX_WORDS && !most(self.cells(column), levels::is_sentence);
+        may_be_levels.then_some(fit)
     }
 
     /// Returns whether `column` has the answers rather than `other`, however well the cells of that fit.
@@ -535,6 +563,7 @@ pub(super) fn heading_rank(heading: &str) -> Option<usize> {
     {
         return None;
     }
-    let rank = LEVEL.iter().zip([6, 4, 3, 1]).find(|(list, _)| has_word(heading, list));
+    let rank =
+        LEVEL.iter().zip([ANSWER_RANK, 4, 3, VAGUE_RANK]).find(|(list, _)| has_word(heading, list));
     Some(rank.map_or(0, |(_, rank)| rank))
 }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use muster_base::ids::NodeId;
+
 use super::{
     AnswerTable,
     ids::{IdIndex, IdMatch},
@@ -18,48 +20,56 @@ impl AnswerTable {
         self.questions = self.named_questions(index).len();
     }
 
-    /// Moves blocks of columns that repeat the headings and continue the table on its right below it. Blocks for several
-    /// dates have the same questions, and stay.
+    /// Moves *blocks* below each other: groups of columns that repeat the headings, and continue
+    /// the table on its right. “ID, Score, ID, Score” becomes “ID, Score” with twice the rows.
     fn stack_blocks(&mut self, index: &IdIndex<'_>) {
-        let headings = self.headings.clone();
-        let namesakes = |column: usize| -> Vec<usize> {
-            let heading = headings.get(column).filter(|it| !it.is_empty());
-            (0..headings.len()).filter(|it| *it == column || headings.get(*it) == heading).collect()
-        };
-        let named = |column: &usize| -> BTreeSet<_> {
-            self.rows
-                .iter()
-                .filter_map(|(_, it)| Some(&index.find(it.cell(*column))?.0.id))
-                .collect()
-        };
-        let ids = namesakes(self.id_column);
-        let [left, right, ..] = ids.as_slice() else { return };
-        if named(left).intersection(&named(right)).count().saturating_mul(2) >= named(right).len() {
+        // Each block has its own column of ids.
+        let id_columns = self.columns_headed_like(self.id_column);
+        let [first, second, ..] = *id_columns.as_slice() else { return };
+        // Blocks that share half their questions or more are ratings of several dates, and stay.
+        let in_first = self.questions_in_column(first, index);
+        let in_second = self.questions_in_column(second, index);
+        if in_first.intersection(&in_second).count().saturating_mul(2) >= in_second.len() {
             return;
         }
+
         // For each column, those that it is filled from in the first, second and further blocks.
-        let sources: Vec<Vec<usize>> = (0..headings.len())
-            .map(|it| {
-                Some(namesakes(it)).filter(|all| all.first() == Some(&it)).unwrap_or_default()
-            })
-            .collect();
+        // The leftmost column with a heading takes the cells of all, and the others end up empty.
+        let mut sources = Vec::new();
+        for column in 0..self.headings.len() {
+            let alike = self.columns_headed_like(column);
+            let is_leftmost = alike.first() == Some(&column);
+            sources.push(if is_leftmost { alike } else { Vec::new() });
+        }
         let rows = std::mem::take(&mut self.rows);
-        for block in 0..ids.len() {
-            for (sheet, row) in &rows {
-                let cell =
-                    |from: &Vec<usize>| from.get(block).map_or("", |it| row.cell(*it)).to_owned();
-                let row = TableRow { line: row.line, cells: sources.iter().map(cell).collect() };
-                if row.filled_cells().next().is_some() {
-                    self.rows.push((*sheet, row));
+        for block in 0..id_columns.len() {
+            for (tab, row) in &rows {
+                let part = cut_out_block(row, &sources, block);
+                // Blocks may differ in length.
+                if part.filled_cells().next().is_some() {
+                    self.rows.push((*tab, part));
                 }
             }
         }
-        for (heading, _) in
-            self.headings.iter_mut().zip(&sources).filter(|(_, columns)| columns.is_empty())
-        {
-            heading.clear();
+        for (heading, columns) in self.headings.iter_mut().zip(&sources) {
+            if columns.is_empty() {
+                heading.clear();
+            }
         }
-        self.id_column = *left;
+        self.id_column = first;
+    }
+
+    /// Returns `column` and the others with its heading, from the left. Empty headings don't match.
+    fn columns_headed_like(&self, column: usize) -> Vec<usize> {
+        let heading = self.headings.get(column).filter(|it| !it.is_empty());
+        let columns = 0..self.headings.len();
+        columns.filter(|other| *other == column || self.headings.get(*other) == heading).collect()
+    }
+
+    /// Returns the questions that the cells of `column` name.
+    fn questions_in_column<'a>(&self, column: usize, index: &IdIndex<'a>) -> BTreeSet<&'a NodeId> {
+        let found = self.rows.iter().filter_map(|(_, row)| index.find(row.cell(column)));
+        found.map(|(question, _)| &question.id).collect()
     }
 
     /// Reads `5.1` as `5.10` where it follows `5.9`. A spreadsheet takes such ids for numbers, and drops the zero.
@@ -134,4 +144,14 @@ fn with_cell(row: &TableRow, column: usize, text: String) -> TableRow {
         *cell = text;
     }
     row
+}
+
+/// Returns the cells of `row` that belong to `block`. `sources` has, for each column of the result,
+/// the column of `row` in each block.
+fn cut_out_block(row: &TableRow, sources: &[Vec<usize>], block: usize) -> TableRow {
+    let cells = sources.iter().map(|columns| match columns.get(block) {
+        Some(column) => row.cell(*column).to_owned(),
+        None => String::new(),
+    });
+    TableRow { line: row.line, cells: cells.collect() }
 }

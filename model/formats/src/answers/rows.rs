@@ -190,116 +190,128 @@ impl EntryReader<'_> {
         self.keep_numbers(&counting, rule, reading);
     }
 
-    /// Returns the one that counts of the entries of one person and question: the last submission of a form, or else the
-    /// lowest level. `answered` are the rows that have any answer.
+    /// Returns the entry that counts among `all` those of one person and question: the one from the
+    /// chosen submission of a form, with the lowest level. `answered` are the rows with any answer.
     fn choose_entry<'e>(
         &self,
         mut all: Vec<ReadEntry<'e>>,
         answered: &BTreeSet<usize>,
         reading: &mut TableReading,
     ) -> Option<ReadEntry<'e>> {
-        let target = all.iter().find_map(|it| it.target);
-        if self.mapping.layout.questions_in == QuestionsIn::Headings
-            && all.iter().any(|it| !it.entry.words.is_empty())
-        {
-            let given = all.iter().filter(|it| !it.entry.words.is_empty()).map(|it| it.entry);
-            let order = |it: &&Entry<'_>| {
-                let are_dated = all.iter().all(|it| it.entry.day.is_some());
-                (are_dated.then_some((it.day, it.time)), it.cell.0)
-            };
-            let kept = if self.mapping.keeps_first_submission {
-                given.min_by_key(order)
-            } else {
-                given.max_by_key(order)
-            }?;
-            for other in all.iter().map(|it| it.entry).filter(|it| it.cell.0 != kept.cell.0) {
-                reading.skip(SkipReason::Resubmitted, &other.place);
-                if (&other.words, &other.note) != (&kept.words, &kept.note) {
-                    reading.resubmitted.extend(other.person.clone());
-                }
-            }
-            all.retain(|it| it.entry.cell.0 == kept.cell.0 && !it.entry.words.is_empty());
-            // Sections repeat the questions that they share, and the person's own one counts.
-            if all.iter().any(|it| it.entry.is_in_own_section(self.mapping)) {
-                all.retain(|it| it.entry.is_in_own_section(self.mapping));
-            }
+        // The target may stand in an entry that doesn't count.
+        let any_target = all.iter().find_map(|it| it.target);
+        if self.mapping.layout.questions_in == QuestionsIn::Headings {
+            self.keep_one_submission(&mut all, reading);
         }
-        // A part without a level may hide a lower one.
-        let is_incomplete = all.len() > 1
-            && all.iter().any(|it| {
-                it.answer.skipped == Some(SkipReason::UnmappedValue)
-                    || it.entry.words.is_empty() && it.entry.id.contains('[')
-            });
-        all.sort_by_key(|it| {
-            (it.answer.skipped, it.value.map(|value| (value.choice, value.number.as_ref())))
+        let is_incomplete = all.len() > 1 && all.iter().any(ReadEntry::lacks_level);
+
+        // Entries that can be imported come first, and among them the lowest level.
+        all.sort_by_key(|read| {
+            (read.answer.skipped, read.value.map(|it| (it.choice, it.number.as_ref())))
         });
         let mut all = all.into_iter();
-        let mut first = all.next()?;
-        for other in
-            all.filter(|it| !it.entry.words.is_empty() || !answered.contains(&it.entry.cell.0))
-        {
+        let mut chosen = all.next()?;
+        for other in all {
+            // An empty cell is no reason to list a row that has other answers as left out.
+            if other.entry.words.is_empty() && answered.contains(&other.entry.cell.0) {
+                continue;
+            }
             reading.skip(other.answer.skipped.unwrap_or(SkipReason::Repeated), &other.entry.place);
         }
-        let lowest = first.entry.scale.and_then(SourceScale::of_levels).map(|it| it.worst);
-        if is_incomplete && first.value.and_then(level_of) != lowest {
-            first.answer.value = None;
-            first.answer.skipped = Some(SkipReason::UnmappedValue);
+
+        // A part without a level may hide a lower one, unless the chosen level is the worst.
+        let worst_level = chosen.entry.scale.and_then(SourceScale::of_levels).map(|it| it.worst);
+        if is_incomplete && chosen.value.and_then(level_of) != worst_level {
+            chosen.answer.value = None;
+            chosen.answer.skipped = Some(SkipReason::UnmappedValue);
         }
-        Some(ReadEntry { target: first.target.or(target), ..first })
+        chosen.target = chosen.target.or(any_target);
+        Some(chosen)
     }
 
-    /// Keeps the table's own numbers if its scale alone decides their levels. Otherwise groups get the numbers of their
-    /// levels, and the gaps are counted that the levels don't show.
+    /// Reduces `all` entries of one person and question to the answers in one row of a form's
+    /// export. A person who submitted the form several times has several rows.
+    fn keep_one_submission(&self, all: &mut Vec<ReadEntry<'_>>, reading: &mut TableReading) {
+        // Times give an order only if every submission has one. Otherwise the rows do.
+        let are_dated = all.iter().all(|it| it.entry.day.is_some());
+        let order = |entry: &&Entry<'_>| {
+            let submitted = if are_dated { Some((entry.day, entry.time)) } else { None };
+            (submitted, entry.cell.0)
+        };
+        // A submission that leaves the question blank doesn't replace an answer.
+        let answers = all.iter().map(|it| it.entry).filter(|it| !it.words.is_empty());
+        let kept = if self.mapping.keeps_first_submission {
+            answers.min_by_key(order)
+        } else {
+            answers.max_by_key(order)
+        };
+        let Some(kept) = kept else { return };
+        let (kept_row, _) = kept.cell;
+
+        for other in all.iter().map(|it| it.entry).filter(|it| it.cell.0 != kept_row) {
+            reading.skip(SkipReason::Resubmitted, &other.place);
+            // The user only has to choose between submissions that differ.
+            if other.words != kept.words || other.note != kept.note {
+                reading.resubmitted.extend(other.person.clone());
+            }
+        }
+        all.retain(|it| it.entry.cell.0 == kept_row && !it.entry.words.is_empty());
+        // Sections repeat the questions that they share, and the person's own one counts.
+        if all.iter().any(|it| it.entry.is_in_own_section(self.mapping)) {
+            all.retain(|it| it.entry.is_in_own_section(self.mapping));
+        }
+    }
+
+    /// Stores the numbers that the `counting` entries are scored with, where their levels aren't
+    /// enough. These are the table's own numbers if possible, because they are more precise.
     fn keep_numbers(
         &self,
         counting: &[ReadEntry<'_>],
         rule: NumberRule,
         reading: &mut TableReading,
     ) {
-        let rates_groups = self.mapping.layout.rates_groups;
-        let is_by_hand = |it: &MappedValue| {
-            level_of(it).is_some()
-                && if it.number.is_some() {
-                    self.mapping.levels.contains_key(&it.text)
-                } else {
-                    rates_groups
-                }
-        };
-        let is_set = |it: &ReadEntry<'_>| {
-            self.mapping.edits.get(&it.entry.cell).is_some_and(|it| it.value.is_some())
-        };
-        let is_overridden =
-            reading.values.iter().any(is_by_hand) || rates_groups && counting.iter().any(is_set);
-        let are_levels = !rates_groups && has_whole_levels(reading);
-        let linear = reading.scale.filter(|it| {
-            it.worst < it.best && rule != NumberRule::Values && !is_overridden && !are_levels
-        });
         reading.content.scale = reading.scale.map(|it| (it.worst.to_string(), it.best.to_string()));
-        if linear.is_none() {
-            let lost = counting.iter().filter(|it| it.loses_gap(reading.scale) == Some(true));
-            reading.lost_gaps =
-                lost.filter_map(|it| Some(&it.entry.node()?.id)).collect::<BTreeSet<_>>().len();
-        }
-        let of_groups =
-            if rates_groups { self.main.scale.and_then(SourceScale::of_levels) } else { None };
-        let Some(ends) = linear.or(of_groups) else { return };
+        let table_scale = self.scale_of_usable_numbers(counting, rule, reading);
+        let ends = if let Some(scale) = table_scale {
+            scale
+        } else {
+            // Levels are coarser than numbers, so they may hide gaps that the table shows.
+            reading.lost_gaps = count_lost_gaps(counting, reading.scale);
+            // Questions are scored by their answers. Groups have none, so the numbers of their
+            // levels are stored instead.
+            if !self.mapping.layout.rates_groups {
+                return;
+            }
+            let Some(levels) = self.main.scale.and_then(SourceScale::of_levels) else { return };
+            levels
+        };
+
         let mut given = BTreeMap::<_, Vec<Exact>>::new();
         let mut targets = BTreeMap::new();
-        for read in
-            counting.iter().filter(|it| rule != NumberRule::Levels || it.entry.suffix.is_empty())
-        {
+        for read in counting {
+            // A suffix marks a question with its own levels, whose numbers are on another scale.
+            if rule == NumberRule::Levels && !read.entry.suffix.is_empty() {
+                continue;
+            }
             let Some(node) = read.entry.node() else { continue };
-            let number = |value: Option<&MappedValue>, level: Option<usize>| {
-                let level = Exact::count(level?);
-                if linear.is_some() { value?.number.clone() } else { Some(level) }
+            let level = read.level();
+            let target_level = read.target.and_then(level_of);
+            let (score, target) = if table_scale.is_none() {
+                (level.map(Exact::count), target_level.map(Exact::count))
+            } else if self.is_edited(read) {
+                // The user's level replaces the number in the cell.
+                (None, number_behind(target_level, read.target))
+            } else {
+                (number_behind(level, read.value), number_behind(target_level, read.target))
             };
-            if let Some(score) = number(read.value.filter(|_| !is_set(read)), read.level()) {
+            if let Some(score) = score {
                 given.entry(node.id.clone()).or_default().push(score);
             }
-            targets.extend(
-                number(read.target, read.target.and_then(level_of)).map(|it| (node.id.clone(), it)),
-            );
+            if let Some(target) = target {
+                targets.insert(node.id.clone(), target);
+            }
         }
+        // Several people may have rated the same question or group.
         let scores =
             given.into_iter().filter_map(|(node, all)| Some((node, median(all)?))).collect();
         reading.content.numbers = Some(SourceNumbers {
@@ -308,6 +320,53 @@ impl EntryReader<'_> {
             scores,
             targets,
         });
+    }
+
+    /// Returns the table's scale if it alone decides the levels, so that scoring with the table's
+    /// numbers can't contradict them.
+    fn scale_of_usable_numbers(
+        &self,
+        counting: &[ReadEntry<'_>],
+        rule: NumberRule,
+        reading: &TableReading,
+    ) -> Option<SourceScale> {
+        let scale = reading.scale?;
+        // Stored numbers rise from the worst to the best.
+        if scale.worst >= scale.best {
+            return None;
+        }
+        // The levels have these values already.
+        if rule == NumberRule::Values {
+            return None;
+        }
+        if reading.values.iter().any(|it| self.bypasses_scale(it)) {
+            return None;
+        }
+        let are_usable = if self.mapping.layout.rates_groups {
+            // A group has no answer to fall back on, so an edited one would get no score.
+            !counting.iter().any(|it| self.is_edited(it))
+        } else {
+            !has_whole_levels(reading)
+        };
+        are_usable.then_some(scale)
+    }
+
+    /// Returns whether `value` has a level that the table's numbers wouldn't reflect.
+    fn bypasses_scale(&self, value: &MappedValue) -> bool {
+        if level_of(value).is_none() {
+            false
+        } else if value.number.is_some() {
+            // The user chose the level of this number.
+            self.mapping.levels.contains_key(&value.text)
+        } else {
+            // A question that is rated with a word still has its answer, but a group has nothing.
+            self.mapping.layout.rates_groups
+        }
+    }
+
+    /// Returns whether the user has set the answer of this entry by hand.
+    fn is_edited(&self, read: &ReadEntry<'_>) -> bool {
+        self.mapping.edits.get(&read.entry.cell).is_some_and(|it| it.value.is_some())
     }
 
     /// Reads one of Muster's own exports; `None` if it has levels that the framework lacks, because these need a mapping.
@@ -452,6 +511,13 @@ impl ReadEntry<'_> {
         self.entry.scale?.level_number(id)
     }
 
+    /// Returns whether its words have no level, or it is an empty part of a question. The id of a
+    /// part has brackets.
+    fn lacks_level(&self) -> bool {
+        let is_empty_part = self.entry.words.is_empty() && self.entry.id.contains('[');
+        self.answer.skipped == Some(SkipReason::UnmappedValue) || is_empty_part
+    }
+
     /// Returns whether the number is worse than its target, but its level isn't.
     fn loses_gap(&self, scale: Option<SourceScale>) -> Option<bool> {
         let score = self.value?.number.as_ref()?;
@@ -476,6 +542,20 @@ fn has_whole_levels(reading: &TableReading) -> bool {
     scale.steps() <= MAX_STEPS
         && scale.steps() != own.steps()
         && numbers.all(|it| it.to_string().parse::<usize>().is_ok())
+}
+
+/// Counts the questions or groups that are below their target by their numbers, but not by their
+/// levels.
+fn count_lost_gaps(counting: &[ReadEntry<'_>], scale: Option<SourceScale>) -> usize {
+    let lost = counting.iter().filter(|it| it.loses_gap(scale) == Some(true));
+    let nodes: BTreeSet<_> = lost.filter_map(|it| it.entry.node()).map(|it| &it.id).collect();
+    nodes.len()
+}
+
+/// Returns the table's number for `value`; `None` if no `level` is imported for it.
+fn number_behind(level: Option<usize>, value: Option<&MappedValue>) -> Option<Exact> {
+    level?;
+    value?.number.clone()
 }
 
 fn level_of(value: &MappedValue) -> Option<usize> {

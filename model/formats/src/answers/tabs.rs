@@ -285,88 +285,149 @@ impl TableReader<'_> {
     }
 }
 
-/// Finds the headings of a table whose ids are in `column`.
+/// Finds the headings of a table whose ids are in `column`; `None` if no row names a question.
 fn find_range(
     tab: usize,
     rows: &[TableRow],
     column: usize,
     index: &IdIndex<'_>,
 ) -> Option<TabRange> {
-    let names_question = |it: &TableRow| index.find(it.cell(column)).is_some();
-    let known = |it: &TableRow| columns::count_known_headings(&it.cells);
-    let width = |it: &TableRow| it.filled_cells().count();
-    let first = rows.iter().position(names_question)?;
-    let row = rows.get(first)?;
-    // “ID” is both a usual heading and the id of a function of the CSF.
-    let is_heading = row.cell(column).trim().eq_ignore_ascii_case("id")
-        && known(row) > 1
-        && rows.iter().take(first).all(|it| width(it) < width(row) && known(it) < known(row));
-    let (above, below) = rows.split_at_checked(first.saturating_add(usize::from(is_heading)))?;
-    // A summary may stand above the table, so a row that calls the ids so comes first.
-    let candidates = above.iter().filter(|it| width(it) > 1);
-    let clear = candidates
+    let names_question = |row: &TableRow| index.find(row.cell(column)).is_some();
+    let mut start = rows.iter().position(names_question)?;
+    if is_id_heading(rows.get(start)?, rows.get(..start)?, column) {
+        start = start.saturating_add(1);
+    }
+    let (above, below) = rows.split_at_checked(start)?;
+
+    // A row with a single cell is a title.
+    let candidates = above.iter().filter(|it| filled_width(it) > 1);
+    // A summary may stand above the table, so a row with a heading such as “ID” above the ids wins.
+    let certain_header = candidates
         .clone()
         .filter(|it| columns::names_ids(it.cell(column)))
-        .max_by_key(|it| (width(it), known(it)));
-    let header = clear.or_else(|| {
-        candidates.rev().max_by_key(|it| known(it).saturating_mul(2).saturating_add(width(it)))
-    });
-    let lower = header.and_then(|upper| {
-        let next = above.iter().find(|it| it.line == upper.line.saturating_add(1))?;
-        let fills_gap =
-            next.filled_cells().any(|(place, _)| place > column && upper.cell(place).is_empty());
-        (fills_gap && width(next) > 1 && ["", upper.cell(column)].contains(&next.cell(column)))
-            .then_some(next)
-    });
-    let mut range = TabRange::below(tab, lower.or(header).map_or(0, |it| it.line));
-    // A questionnaire may begin with general questions, and have its headings only above the later sections.
-    if clear.is_none() && header.is_none_or(|it| known(it) < 2) {
-        let later = below.iter().filter(|it| !names_question(it) && known(it) > 1);
-        range.heading =
-            later.rev().max_by_key(|it| (known(it), width(it))).map_or(range.heading, |it| it.line);
+        .max_by_key(|it| (filled_width(it), known_headings(it)));
+    // Otherwise the likeliest row does, or the first of equally likely ones.
+    let header = certain_header.or_else(|| candidates.rev().max_by_key(|it| header_score(it)));
+    let last_header_line = match header {
+        Some(upper) => second_header_row(above, upper, column).unwrap_or(upper).line,
+        None => 0,
+    };
+    let mut range = TabRange::below(tab, last_header_line);
+
+    // A questionnaire may begin with general questions, and have its headings only above the later
+    // sections. Only `heading` moves there, so that the general questions are still read.
+    let is_guess = certain_header.is_none() && header.is_none_or(|it| known_headings(it) < 2);
+    if is_guess {
+        let later = below.iter().filter(|it| !names_question(it) && known_headings(it) > 1);
+        if let Some(row) = later.rev().max_by_key(|it| (known_headings(it), filled_width(it))) {
+            range.heading = row.line;
+        }
     }
     Some(range)
 }
 
-/// Returns the headings in `line`, first joined with the row above and then alone. The row above counts if it fills a gap
-/// or tells equal headings apart, as a merged cell with a year or a name does.
+/// Counts the cells of `row` that aren't blank.
+fn filled_width(row: &TableRow) -> usize {
+    row.filled_cells().count()
+}
+
+/// Counts the cells of `row` that look like usual headings.
+fn known_headings(row: &TableRow) -> usize {
+    columns::count_known_headings(&row.cells)
+}
+
+/// Returns a figure that is higher the more `row` looks like the headings of a table.
+fn header_score(row: &TableRow) -> usize {
+    known_headings(row).saturating_mul(2).saturating_add(filled_width(row))
+}
+
+/// Returns whether `row` has the headings, although its cell in `column` seems to name a question.
+/// “ID” is both a usual heading and the id of a function of the CSF.
+fn is_id_heading(row: &TableRow, above: &[TableRow], column: usize) -> bool {
+    if !row.cell(column).trim().eq_ignore_ascii_case("id") {
+        return false;
+    }
+    let known = known_headings(row);
+    let width = filled_width(row);
+    // If a row above could have the headings, this one is the function.
+    known > 1 && above.iter().all(|it| filled_width(it) < width && known_headings(it) < known)
+}
+
+/// Returns the row right below `upper` if it continues the headings, as under merged cells.
+fn second_header_row<'a>(
+    rows: &'a [TableRow],
+    upper: &TableRow,
+    id_column: usize,
+) -> Option<&'a TableRow> {
+    let next = rows.iter().find(|it| it.line == upper.line.saturating_add(1))?;
+    let fills_gap =
+        next.filled_cells().any(|(column, _)| column > id_column && upper.cell(column).is_empty());
+    // The heading of the ids spans both rows, so its lower cell is empty or repeats it.
+    let id_cell = next.cell(id_column);
+    let shares_id_heading = id_cell.is_empty() || id_cell == upper.cell(id_column);
+    (fills_gap && filled_width(next) > 1 && shares_id_heading).then_some(next)
+}
+
+/// Returns the headings in `line`, first joined with the row above if that belongs to them, and
+/// then alone.
 fn read_headings(
     rows: &[TableRow],
     line: u32,
     questions_in: QuestionsIn,
 ) -> (Vec<String>, Vec<String>) {
-    let width = rows
-        .iter()
-        .filter_map(|it| it.filled_cells().last())
-        .map(|(place, _)| place.saturating_add(1))
-        .max();
-    let cells = |line: u32| -> Vec<String> {
-        let row = rows.iter().find(|it| it.line == line);
-        (0..width.unwrap_or_default())
-            .map(|column| single_line(row.map_or("", |it| it.cell(column))))
-            .collect()
-    };
-    let upper = cells(line.saturating_sub(1));
-    let lower = cells(line);
-    let QuestionsIn::Column(ids) = questions_in else { return (lower.clone(), lower) };
-    let mut spanning = "";
-    let mut joined = Vec::new();
-    for (column, (top, own)) in upper.iter().zip(&lower).enumerate() {
-        if !top.is_empty() || own.is_empty() {
-            spanning = if column > ids && top != own && !own.is_empty() { top } else { "" };
-        }
-        joined.push(if own.is_empty() {
-            top.clone()
-        } else {
-            single_line(&format!("{spanning} {own}"))
-        });
-    }
-    let distinct =
-        |all: &[String]| all.iter().filter(|it| !it.is_empty()).collect::<BTreeSet<_>>().len();
-    let is_merged = upper.iter().zip(&lower).any(|(top, own)| !top.is_empty() && top == own);
+    // Every column that is used in any row gets a heading, even an empty one.
+    let last_cells = rows.iter().filter_map(|it| it.filled_cells().last());
+    let width = last_cells.map(|(column, _)| column.saturating_add(1)).max().unwrap_or_default();
+    let lower = cells_in_line(rows, line, width);
+    // Only a table with a column of ids can have two rows of headings.
+    let QuestionsIn::Column(id_column) = questions_in else { return (lower.clone(), lower) };
+
+    let upper = cells_in_line(rows, line.saturating_sub(1), width);
+    // A second heading like that of the ids begins another block of the same table. The blocks are
+    // found by their equal headings, so the row above must not tell them apart.
+    let id_heading = lower.get(id_column);
     let has_blocks =
-        lower.iter().filter(|it| !it.is_empty() && Some(*it) == lower.get(ids)).count() > 1;
-    let has_two_rows =
-        !has_blocks && distinct(&upper) > 1 && (is_merged || distinct(&joined) > distinct(&lower));
-    (if has_two_rows { joined } else { lower.clone() }, lower)
+        lower.iter().filter(|it| !it.is_empty() && Some(*it) == id_heading).count() > 1;
+    // A row with a single text is the title of the table.
+    if has_blocks || count_distinct(&upper) <= 1 {
+        return (lower.clone(), lower);
+    }
+    let joined = join_headings(&upper, &lower, id_column);
+    // A cell that is merged across both rows has its text in both.
+    let is_merged = upper.iter().zip(&lower).any(|(top, own)| !top.is_empty() && top == own);
+    // The row above may fill a gap, or tell equal headings apart by a year or a name.
+    let adds_headings = count_distinct(&joined) > count_distinct(&lower);
+    if is_merged || adds_headings { (joined, lower) } else { (lower.clone(), lower) }
+}
+
+/// Returns the first `width` cells in `line`, each as one line of text. Missing cells are empty.
+fn cells_in_line(rows: &[TableRow], line: u32, width: usize) -> Vec<String> {
+    let row = rows.iter().find(|it| it.line == line);
+    (0..width).map(|column| single_line(row.map_or("", |it| it.cell(column)))).collect()
+}
+
+/// Counts the different headings that aren't empty.
+fn count_distinct(headings: &[String]) -> usize {
+    headings.iter().filter(|it| !it.is_empty()).collect::<BTreeSet<_>>().len()
+}
+
+/// Joins two rows of headings: “2025” above “Score” and “Note” gives “2025 Score” and “2025 Note”.
+fn join_headings(upper: &[String], lower: &[String], id_column: usize) -> Vec<String> {
+    let mut prefix = "";
+    let mut joined = Vec::new();
+    for (column, (top, own)) in upper.iter().zip(lower).enumerate() {
+        if own.is_empty() {
+            // The upper cell is the whole heading, and the span of an earlier one ends here.
+            prefix = "";
+            joined.push(top.clone());
+            continue;
+        }
+        // An upper cell spans the empty ones on its right, so `prefix` stays for those.
+        if !top.is_empty() {
+            let is_group_heading = column > id_column && top != own;
+            prefix = if is_group_heading { top } else { "" };
+        }
+        joined.push(single_line(&format!("{prefix} {own}")));
+    }
+    joined
 }

@@ -16,42 +16,78 @@ use super::{
 /// Number of different titles from which they decide whether short ids name the framework's questions.
 const MANY_TITLES: usize = 3;
 
+/// The rows that name a question by a bare number, such as `5.1` for `A.5.1`. A clause of the
+/// standard may have the same number.
+struct BareNumbers<'a> {
+    /// Whether bare numbers name questions in this table.
+    are_trusted: bool,
+    /// The numbers that occur with a title that fits their question.
+    fitting: BTreeSet<&'a str>,
+}
+
+impl<'a> BareNumbers<'a> {
+    fn new(entries: &[Entry<'a>], titles: &[Option<&str>]) -> Self {
+        let mut has_full_ids = false;
+        let mut fitting = BTreeSet::new();
+        let mut verdicts = Vec::new();
+        for (entry, title) in entries.iter().zip(titles) {
+            let Some((_, found_by)) = entry.question else { continue };
+            has_full_ids |= found_by == IdMatch::Id;
+            if found_by == IdMatch::Number
+                && let Some(fits) = title_fits(entry, *title)
+            {
+                verdicts.push(fits);
+                if fits {
+                    fitting.insert(entry.id);
+                }
+            }
+        }
+        // Beside full ids, a bare number stands for something else. Otherwise the majority decides,
+        // because titles are worded freely.
+        let are_trusted = !has_full_ids && !most(verdicts, |fits| !fits);
+        Self { are_trusted, fitting }
+    }
+
+    /// Returns whether the bare number of `entry` may stand for something other than its question.
+    fn is_doubtful(&self, entry: &Entry<'_>, title: Option<&str>) -> bool {
+        if !self.are_trusted {
+            return true;
+        }
+        // If two rows have the same number, the one with the fitting title is the question.
+        self.fitting.contains(entry.id) && title_fits(entry, title) == Some(false)
+    }
+}
+
+/// Returns whether `title` shares a word with the question of `entry`; `None` if either is missing.
+fn title_fits(entry: &Entry<'_>, title: Option<&str>) -> Option<bool> {
+    Some(ids::count_shared_words(title?, entry.node()?) > 0)
+}
+
 impl<'a> EntryReader<'a> {
     /// Marks the entries that may be about other questions, unless the user takes them.
     pub(super) fn check_titles(&mut self) {
         let column = self.title_column();
         let titles: Vec<_> = self.entries.iter().map(|it| self.title(it, column)).collect();
         let has_colliding_ids = self.has_colliding_ids(&titles);
-        let fits = |entry: &Entry<'_>, title: Option<&str>| {
-            Some(ids::count_shared_words(title?, entry.node()?) > 0)
-        };
-        let named = |way| {
-            self.entries
-                .iter()
-                .zip(&titles)
-                .filter(move |(entry, _)| entry.question.is_some_and(|(_, found)| found == way))
-        };
-        // Titles are worded freely, so the majority decides whether bare numbers name questions.
-        let numbered: Vec<_> = named(IdMatch::Number)
-            .filter_map(|(entry, title)| Some((entry.id, fits(entry, *title)?)))
-            .collect();
-        let trusts_numbers =
-            named(IdMatch::Id).next().is_none() && !most(&numbered, |&(_, is_fitting)| !is_fitting);
-        let fitting: BTreeSet<&str> =
-            numbered.iter().filter(|&&(_, is_fitting)| is_fitting).map(|&(id, _)| id).collect();
+        let numbers = BareNumbers::new(&self.entries, &titles);
         let index = self.reader.index(&self.mapping.layout);
         for (entry, title) in self.entries.iter_mut().zip(titles) {
-            let is_namesake = || fitting.contains(entry.id) && fits(entry, title) == Some(false);
-            let is_misnumbered = || {
-                title.zip(entry.node()).is_some_and(|(title, own)| index.names_another(title, own))
-            };
-            let reason = match entry.question.map(|(_, way)| way) {
-                Some(IdMatch::Earlier) => SkipReason::EarlierId,
-                Some(IdMatch::Id | IdMatch::Number) if has_colliding_ids || is_misnumbered() => {
+            let Some((question, found_by)) = entry.question else { continue };
+            let reason = match found_by {
+                IdMatch::Earlier => SkipReason::EarlierId,
+                // The title itself, or the user, has named the question.
+                IdMatch::Wording => continue,
+                IdMatch::Id | IdMatch::Number => {
+                    // Either the whole table uses these ids for other subjects, or a single wrong
+                    // id would put its rating on another question.
+                    let is_doubtful = has_colliding_ids
+                        || title.is_some_and(|it| index.names_another(it, question))
+                        || (found_by == IdMatch::Number && numbers.is_doubtful(entry, title));
+                    if !is_doubtful {
+                        continue;
+                    }
                     SkipReason::OtherTitle
                 }
-                Some(IdMatch::Number) if !trusts_numbers || is_namesake() => SkipReason::OtherTitle,
-                _ => continue,
             };
             if !self.mapping.taken.contains(&reason) {
                 entry.skipped.get_or_insert(reason);

@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use muster_base::exact::Exact;
-use muster_scoring::{answer::short_code, framework::Scale};
+use muster_scoring::{
+    answer::short_code,
+    framework::{Node, Scale},
+};
 
 use super::{
     ColumnMeaning, LevelChoice, MappedValue, QuestionsIn, SourceScale, TableDoubt, TableKind,
@@ -13,73 +16,107 @@ use super::{
     rows::EntryReader,
 };
 
+/// The cells that have the same text, and whose questions have the same levels.
+struct DistinctValue<'a> {
+    /// The question of the first cell.
+    question: &'a Node,
+    scale: &'a Scale,
+    /// The words for which the level is proposed. They differ from the text of the cells where, for
+    /// example, “No” is the expected answer.
+    meaning: &'a str,
+    count: usize,
+}
+
 impl EntryReader<'_> {
-    /// Sets the scale and the values of `reading`.
+    /// Sets the scale and the values of `reading`. Returns the rule by which numbers get levels.
     pub(super) fn map_values(&self, reading: &mut TableReading) -> NumberRule {
         let mut distinct = BTreeMap::new();
         let mut cells = Vec::new();
         for entry in &self.entries {
-            let Some((question, scale)) = entry.node().zip(entry.scale) else { continue };
-            let texts = [entry.value(), (entry.target.to_owned(), entry.target)];
-            for (words, meaning) in texts.into_iter().filter(|(words, _)| !words.is_empty()) {
-                let (_, _, _, count) = distinct
+            let (Some(question), Some(scale)) = (entry.node(), entry.scale) else { continue };
+            // Targets are written like answers, so both share one mapping.
+            let target = (entry.target.to_owned(), entry.target);
+            for (words, meaning) in [entry.value(), target] {
+                if words.is_empty() {
+                    continue;
+                }
+                let value = distinct
                     .entry((entry.suffix.as_str(), words))
-                    .or_insert((question, scale, meaning, 0_usize));
-                *count = count.saturating_add(1);
+                    .or_insert(DistinctValue { question, scale, meaning, count: 0 });
+                value.count = value.count.saturating_add(1);
                 cells.push((scale, meaning));
             }
         }
         let rule = self.choose_scale(&cells, reading).unwrap_or(NumberRule::Unread);
+
         let proposer = LevelProposer { file: self.reader.file, rule };
         let mut values = Vec::new();
-        for ((suffix, words), (question, scale, meaning, count)) in distinct {
-            let (proposal, is_clear) = proposer.propose(scale, meaning);
-            let text = format!("{words}{suffix}");
-            let number = levels::leading_number(meaning);
-            let chosen = |text: &str| self.mapping.levels.get(text).copied();
-            let remembered = self.mapping.remembered.get(&short_code(&text));
-            let settled = match (chosen(&text), remembered) {
-                (Some(choice), _) => Some((choice, true)),
-                (None, Some(choice))
-                    if !is_clear && number.is_none() && chosen(&words).is_none() =>
-                {
-                    Some((*choice, false))
-                }
-                _ if suffix.is_empty() => None,
-                _ => self.main.carry_over(&proposer, (scale, meaning), proposal, chosen(&words)),
-            };
-            let is_free_text =
-                levels::is_sentence(&words) || levels::alternatives(&words).count() > 1;
-            if settled.is_none()
-                && proposal == LevelChoice::LeaveOut
-                && count == 1
-                && number.is_none()
-                && is_free_text
-            {
-                continue;
+        for ((suffix, words), value) in distinct {
+            if let Some((proposal, mapped)) = self.map_value(&proposer, words, suffix, &value) {
+                // The order follows the proposals, so that a value keeps its place when the user
+                // changes its level.
+                let order = (suffix, proposal, mapped.number.clone());
+                values.push((order, mapped));
             }
-            let (choice, is_certain) = settled.unwrap_or((proposal, is_clear && words == meaning));
-            let question = question.id.clone();
-            values.push((
-                (suffix, proposal, number.clone()),
-                MappedValue { text, words, question, count, choice, is_certain, number },
-            ));
         }
-        // The order follows the proposals, so that a value keeps its place when the user changes its level.
         values.sort_by(|(one, _), (other, _)| one.cmp(other));
-        reading.values = values.into_iter().map(|(_, it)| it).collect();
+        reading.values = values.into_iter().map(|(_, mapped)| mapped).collect();
         self.withhold_yes(&mut reading.values);
         self.raise_partial(&mut reading.values);
-        let is_open = |it: &MappedValue| {
-            it.number.is_some() && !it.is_certain && it.choice == LevelChoice::LeaveOut
-        };
+
+        // The table rates with numbers, but no scale is on offer that would give them levels.
         if reading.own_scale.is_none()
-            && reading.values.iter().any(is_open)
+            && reading.values.iter().any(is_unmapped_number)
             && most(&cells, |&(_, text)| levels::leading_number(text).is_some())
         {
             reading.doubts.insert(TableDoubt::Numbers);
         }
         rule
+    }
+
+    /// Decides the level of the cells with `words`. `suffix` names their scale, unless it is the
+    /// main one. Returns the proposal and the outcome; `None` if the words are a remark.
+    fn map_value(
+        &self,
+        proposer: &LevelProposer<'_>,
+        words: String,
+        suffix: &str,
+        value: &DistinctValue<'_>,
+    ) -> Option<(LevelChoice, MappedValue)> {
+        let DistinctValue { question, scale, meaning, count } = *value;
+        let (proposal, is_clear) = proposer.propose(scale, meaning);
+        let text = format!("{words}{suffix}");
+        let number = levels::leading_number(meaning);
+        let chosen_on_main_scale = self.mapping.levels.get(&words).copied();
+
+        // A level that replaces the proposal, and whether it is certain.
+        let correction = if let Some(chosen) = self.mapping.levels.get(&text) {
+            Some((*chosen, true))
+        } else if let Some(remembered) = self.mapping.remembered.get(&short_code(&text))
+            && !is_clear
+            && number.is_none()
+            && chosen_on_main_scale.is_none()
+        {
+            // A choice for an earlier table only helps with unclear words. It is never certain,
+            // because a word can stand on another step of this table's scale.
+            Some((*remembered, false))
+        } else if suffix.is_empty() {
+            None
+        } else {
+            // The same words should mean the same on this scale as on the main one.
+            self.main.carry_over(proposer, (scale, meaning), proposal, chosen_on_main_scale)
+        };
+
+        // A sentence or list that occurs once and suggests no level isn't offered for mapping.
+        let has_no_level = correction.is_none() && proposal == LevelChoice::LeaveOut;
+        let is_free_text = levels::is_sentence(&words) || levels::alternatives(&words).count() > 1;
+        if has_no_level && is_free_text && count == 1 && number.is_none() {
+            return None;
+        }
+        // A proposal isn't certain if the words were reinterpreted for it.
+        let (choice, is_certain) = correction.unwrap_or((proposal, is_clear && words == meaning));
+        let question = question.id.clone();
+        Some((proposal, MappedValue { text, words, question, count, choice, is_certain, number }))
     }
 
     /// Reads “Partial” as a status beside other statuses, even if the lowest level has that name, as in the CSF.
@@ -201,4 +238,9 @@ impl EntryReader<'_> {
             None => SourceScale::in_heading(&marks.collect::<Vec<_>>().join(" "), main),
         }
     }
+}
+
+/// Returns whether `value` is a number that is left out only because its level isn't known.
+fn is_unmapped_number(value: &MappedValue) -> bool {
+    value.number.is_some() && !value.is_certain && value.choice == LevelChoice::LeaveOut
 }
