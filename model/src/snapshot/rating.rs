@@ -76,40 +76,55 @@ impl Review {
         }
     }
 
+    /// Applies rule 2 to the checks from before this review. Each of them counts, or gives way to
+    /// lower answers, or leaves the rating where it fell to in an earlier review.
     fn apply_earlier_checks(&self, framework: &Framework, inputs: &mut ScoringInputs) {
         let claims = Claims::new(framework, &self.earlier, inputs);
         for question in self.earlier.checks.keys() {
+            // A check that was repeated in this review is in `inputs` already.
             let Some(check) = self.earlier_check(question) else { continue };
             let Some(scale) = framework.node(question).and_then(|it| framework.scale_of(it)) else {
                 continue;
             };
-            let [before, answered, said] = [&claims.before, &claims.answered, &claims.said]
-                .map(|it| height(scale, it.get(question)?));
-            let below_check = self
-                .earlier
-                .ratings
-                .get(question)
-                .and_then(|it| it.below_check.as_ref())
-                .filter(|it| it.check == check.into());
+            let claimed = height_in(&claims.said, question, scale);
             let has_changed = self.has_changed_answers(inputs, question);
             let is_agreed_now =
                 self.dossier.decided.contains(question) && inputs.agreed.contains_key(question);
-            if let Some(last) = below_check
-                && (said.is_none() || !(has_changed || is_agreed_now))
-            {
-                if said != height(scale, &last.rating) || self.hides_answers() {
-                    inputs.kept_ratings.insert(question.clone(), last.rating.clone());
+
+            let may_give_way = if let Some(last_rating) = self.rating_below(check, question) {
+                // The rating fell below the check earlier. Only a new answer or agreement moves it,
+                // so that silence doesn't bring the check back.
+                let has_new_claim = claimed.is_some() && (has_changed || is_agreed_now);
+                if !has_new_claim {
+                    // Answers that give the same rating needn't be overridden, unless they are
+                    // hidden: the outcome must not depend on those.
+                    if claimed != height(scale, last_rating) || self.hides_answers() {
+                        inputs.kept_ratings.insert(question.clone(), last_rating.clone());
+                    }
+                    continue;
                 }
-                continue;
-            }
-            let has_fallen = has_changed && (before.is_none() || answered < before);
-            let is_in_doubt = has_fallen || is_agreed_now || below_check.is_some();
-            let is_lower =
-                said.is_some_and(|(level, _)| Some(level) < scale.level_number(&check.level));
-            if !(is_in_doubt && is_lower) {
+                true
+            } else {
+                // The check has outranked the earlier answers, so it also outranks the same or
+                // better ones. It takes a fall in the answers, or a new agreement.
+                let before = height_in(&claims.before, question, scale);
+                let now = height_in(&claims.answered, question, scale);
+                let has_fallen = has_changed && (before.is_none() || now < before);
+                has_fallen || is_agreed_now
+            };
+            // The rating follows the claim only up to the check.
+            let checked_level = scale.level_number(&check.level);
+            let is_below_check = claimed.is_some_and(|(level, _)| Some(level) < checked_level);
+            if !(may_give_way && is_below_check) {
                 inputs.checks.insert(question.clone(), check.clone());
             }
         }
+    }
+
+    /// Returns the last rating of `question`, if that had fallen below this very `check`.
+    fn rating_below(&self, check: &Check, question: &NodeId) -> Option<&Rating> {
+        let below = self.earlier.ratings.get(question)?.below_check.as_ref()?;
+        (below.check == check.into()).then_some(&below.rating)
     }
 
     /// Returns whether a person answers `question` for the first time, or otherwise than they last did.
@@ -259,6 +274,15 @@ impl Claims {
 fn height<'a>(scale: &Scale, rating: &'a Rating) -> Option<(usize, Option<&'a Exact>)> {
     let Rating::Level { id, value, .. } = rating else { return None };
     Some((scale.level_number(id)?, value.as_ref()))
+}
+
+/// Returns the [`height`] of the rating of `question`; `None` if `ratings` gives it no level.
+fn height_in<'a>(
+    ratings: &'a BTreeMap<NodeId, Rating>,
+    question: &NodeId,
+    scale: &Scale,
+) -> Option<(usize, Option<&'a Exact>)> {
+    height(scale, ratings.get(question)?)
 }
 
 /// Returns the answers to `question` other than “don't know”.

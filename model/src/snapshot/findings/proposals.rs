@@ -173,68 +173,87 @@ impl FindingList<'_> {
         }
     }
 
-    /// Finds the shortfalls among the ratings, and among the checks that were made since.
+    /// Finds the shortfalls among the ratings, and among the checks that were made since. A later
+    /// check takes the place of the rating, so each question comes from one of the two.
     fn find_shortfalls(&mut self, workspace: &Workspace) {
-        let source = self.rated.unwrap_or(self.newest);
-        let is_later = |question: &NodeId| {
-            self.checks.get(question).is_some_and(|it| {
-                self.rated.is_none_or(|rated| {
-                    let is_counted = rated.check_of(question).or(rated.earlier_check(question))
-                        == Some(&it.check);
-                    // The correction of an earlier review can bring a later check too.
-                    !is_counted
-                        && (workspace.ordinal_of(it.review) >= Some(rated.ordinal)
-                            || it.check.date > rated.as_of)
-                })
-            })
-        };
-        if !self.checks.is_empty()
-            && let Some(framework) = workspace.framework_of(self.newest)
-        {
-            let mut inputs = ScoringInputs::new(source.as_of);
-            inputs.checks.extend(
-                self.checks.iter().map(|(question, it)| (question.clone(), it.check.clone())),
-            );
-            let targets = source
-                .settings
-                .targets_at_closing
-                .clone()
-                .unwrap_or_else(|| source.settings.targets());
-            inputs.targets = framework.question_targets(&targets);
-            let outcome = score_review(framework, &inputs);
-            for standing in advice::rank_questions(framework, &inputs, &outcome) {
-                let question = &standing.question.id;
-                if let Some(severity) = standing.severity().filter(|_| standing.is_gap()) {
-                    self.failed_checks.insert(question.clone(), severity);
-                }
-                if is_later(question) {
-                    self.known_subjects.insert(question.clone(), standing.priority);
-                    let shortfall = Shortfall::new(&standing, inputs.checks.get(question));
-                    // Outside the ratings of a review, only a failed check adds a proposal.
-                    let is_settled = !standing.is_gap();
-                    self.shortfalls.extend(shortfall.map(|it| Shortfall { is_settled, ..it }));
-                }
-            }
-        }
-        if let Some(rated) = self.rated
-            && let Some(framework) = workspace.framework_of(rated)
-        {
-            let is_settled = !rated.can_be_amended() && !rated.is_imported();
-            for standing in rated.standings_for_findings(framework) {
-                let question = &standing.question.id;
-                if !is_later(question) {
-                    self.known_subjects.insert(question.clone(), standing.priority);
-                    if workspace.is_lead_judgement(rated, question) {
-                        self.judged_subjects.insert(question.clone());
-                    } else if rated.has_risen_by_silence(framework, question) {
-                        self.silenced_subjects.insert(question.clone());
-                    }
-                    let shortfall = Shortfall::new(&standing, rated.check_of(question));
-                    self.shortfalls.extend(shortfall.map(|it| Shortfall { is_settled, ..it }));
-                }
-            }
-        }
+        self.add_shortfalls_of_checks(workspace);
+        self.add_shortfalls_of_ratings(workspace);
         self.shortfalls.sort_by(|one, other| one.rank.cmp(&other.rank));
+    }
+
+    /// Notes all failed checks, and adds the shortfalls of the checks that follow the ratings.
+    fn add_shortfalls_of_checks(&mut self, workspace: &Workspace) {
+        if self.checks.is_empty() {
+            return;
+        }
+        let Some(framework) = workspace.framework_of(self.newest) else { return };
+        // The checks are scored as a review without answers, which gives each its goal and
+        // severity. Like the ratings, they ignore targets that were set after the closing.
+        let source = self.rated.unwrap_or(self.newest);
+        let mut inputs = ScoringInputs::new(source.as_of);
+        for (question, latest) in &self.checks {
+            inputs.checks.insert(question.clone(), latest.check.clone());
+        }
+        inputs.targets = match &source.settings.targets_at_closing {
+            Some(targets) => framework.question_targets(targets),
+            None => framework.question_targets(&source.settings.targets()),
+        };
+        let outcome = score_review(framework, &inputs);
+
+        for standing in advice::rank_questions(framework, &inputs, &outcome) {
+            let question = &standing.question.id;
+            if standing.is_gap()
+                && let Some(severity) = standing.severity()
+            {
+                self.failed_checks.insert(question.clone(), severity);
+            }
+            if !self.is_checked_since_rating(workspace, question) {
+                continue;
+            }
+            self.known_subjects.insert(question.clone(), standing.priority);
+            if let Some(shortfall) = Shortfall::new(&standing, inputs.checks.get(question)) {
+                // Outside the ratings of a review, only a failed check adds a proposal.
+                self.shortfalls.push(Shortfall { is_settled: !standing.is_gap(), ..shortfall });
+            }
+        }
+    }
+
+    /// Adds the shortfalls of the rated review, except for questions that were checked since.
+    fn add_shortfalls_of_ratings(&mut self, workspace: &Workspace) {
+        let Some(rated) = self.rated else { return };
+        let Some(framework) = workspace.framework_of(rated) else { return };
+        // A finished review has dealt with its proposals. Those of an imported one are still open.
+        let is_settled = !rated.can_be_amended() && !rated.is_imported();
+        for standing in rated.standings_for_findings(framework) {
+            let question = &standing.question.id;
+            if self.is_checked_since_rating(workspace, question) {
+                continue;
+            }
+            self.known_subjects.insert(question.clone(), standing.priority);
+            if workspace.is_lead_judgement(rated, question) {
+                self.judged_subjects.insert(question.clone());
+            } else if rated.has_risen_by_silence(framework, question) {
+                self.silenced_subjects.insert(question.clone());
+            }
+            if let Some(shortfall) = Shortfall::new(&standing, rated.check_of(question)) {
+                self.shortfalls.push(Shortfall { is_settled, ..shortfall });
+            }
+        }
+    }
+
+    /// Returns whether `question` has a check that is more recent than its rating.
+    fn is_checked_since_rating(&self, workspace: &Workspace, question: &NodeId) -> bool {
+        let Some(latest) = self.checks.get(question) else { return false };
+        // Before the first result, checks are all that is known.
+        let Some(rated) = self.rated else { return true };
+        // The rating has taken this check into account, even if the answers fell below it.
+        let known_check = rated.check_of(question).or(rated.earlier_check(question));
+        if known_check == Some(&latest.check) {
+            return false;
+        }
+        // The correction of an earlier review can bring a later check too, so the date counts.
+        workspace.ordinal_of(latest.review) >= Some(rated.ordinal)
+            || latest.check.date > rated.as_of
     }
 
     /// Returns the findings about the question of `shortfall`, with the deleted ones.

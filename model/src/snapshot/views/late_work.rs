@@ -53,51 +53,79 @@ impl WorkspaceViews {
         })
     }
 
-    /// Returns the late work that no owner has decided on, by the member who wrote or recorded it. `sealed` are envelopes
-    /// that this device can't open.
+    /// Returns the late work that no owner has decided on, by the member who wrote or recorded it.
+    /// `sealed` are envelopes that this device can't open.
     pub fn late_work(
         &self,
         final_reviews: &BTreeSet<ReviewId>,
         sealed: &[LateEnvelope],
     ) -> BTreeMap<MemberId, BTreeSet<LateEnvelope>> {
         let control = self.control();
-        let authority = &self.documents.authority;
-        let operations = control
-            .late_operations
-            .iter()
-            .filter_map(|it| self.entries.get(it))
-            .filter(|it| {
-                it.body.op.worked_review().is_none_or(|it| !final_reviews.contains(&it))
-                    && !self.is_unused_invitation(it)
-            })
-            .map(|it| LateEnvelope { id: it.id, author: it.author, stream: StreamId::CONTROL });
-        let changes = self.documents.expired_changes().filter(|it| it.sealing_key.is_some());
-        let content = changes
-            .map(|it| LateEnvelope { id: it.envelope, author: it.author, stream: it.stream })
-            .chain(self.free_text.void.values().flatten().copied())
-            .chain(sealed.iter().copied().filter(|it| authority.is_cut_off(it.author, it.id)))
-            .filter(|it| authority.has_lost_rights(it.author, it.id));
-        let mut open_streams = None;
+        let operations = self.acceptable_operations(final_reviews);
+        let content = self.acceptable_content(final_reviews, sealed);
         let mut work = BTreeMap::<_, BTreeSet<_>>::new();
-        let content = content.filter(|it| {
-            open_streams
-                .get_or_insert_with(|| self.open_streams(final_reviews))
-                .contains(&it.stream)
-        });
-        for it in operations.chain(content) {
-            let is_decided =
-                control.decided_work.get(&it.author).is_some_and(|all| all.contains_key(&it.id));
-            let is_erased = control
-                .member_id_of(&it.author)
-                .is_some_and(|it| control.erasure.erased.contains(&it));
-            if !is_decided
-                && !is_erased
-                && let Some(member) = control.member_id_of(&self.real_device(it.author))
-            {
-                work.entry(member).or_default().insert(it);
+        for late in operations.into_iter().chain(content) {
+            let decided = control.decided_work.get(&late.author);
+            if decided.is_some_and(|it| it.contains_key(&late.id)) {
+                continue;
+            }
+            // The erasure of a member also covers what arrives later.
+            let author = control.member_id_of(&late.author);
+            if author.is_some_and(|it| control.erasure.erased.contains(&it)) {
+                continue;
+            }
+            // A guest's answers are the work of the member who recorded them.
+            if let Some(member) = control.member_id_of(&self.real_device(late.author)) {
+                work.entry(member).or_default().insert(late);
             }
         }
         work
+    }
+
+    /// Returns the late operations whose acceptance could still change something.
+    fn acceptable_operations(&self, final_reviews: &BTreeSet<ReviewId>) -> Vec<LateEnvelope> {
+        let mut operations = Vec::new();
+        for id in &self.control().late_operations {
+            let Some(entry) = self.entries.get(id) else { continue };
+            let review = entry.body.op.worked_review();
+            let is_for_final_review = review.is_some_and(|it| final_reviews.contains(&it));
+            // An invitation is only offered so that the answers of its holder aren't stranded.
+            if is_for_final_review || self.is_unused_invitation(entry) {
+                continue;
+            }
+            let stream = StreamId::CONTROL;
+            operations.push(LateEnvelope { id: entry.id, author: entry.author, stream });
+        }
+        operations
+    }
+
+    /// Returns the late edits and free text whose acceptance could still change something.
+    fn acceptable_content(
+        &self,
+        final_reviews: &BTreeSet<ReviewId>,
+        sealed: &[LateEnvelope],
+    ) -> Vec<LateEnvelope> {
+        let authority = &self.documents.authority;
+        let mut content = Vec::new();
+        for change in self.documents.expired_changes() {
+            // An unsent edit has no envelope yet that a decision could name.
+            if change.sealing_key.is_some() {
+                let id = change.envelope;
+                content.push(LateEnvelope { id, author: change.author, stream: change.stream });
+            }
+        }
+        content.extend(self.free_text.void.values().flatten());
+        // An envelope that can't be opened is judged by its place in its author's log alone.
+        content.extend(sealed.iter().filter(|it| authority.is_cut_off(it.author, it.id)));
+
+        // Acceptance restores former rights, so it doesn't help content that never had them.
+        content.retain(|it| authority.has_lost_rights(it.author, it.id));
+        // Listing the streams visits every member, and there usually is no late content.
+        if !content.is_empty() {
+            let open_streams = self.open_streams(final_reviews);
+            content.retain(|it| open_streams.contains(&it.stream));
+        }
+        content
     }
 
     /// Returns the recorder of a current or former stand-in device, and any other device itself.
