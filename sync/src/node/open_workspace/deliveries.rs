@@ -27,6 +27,11 @@ const EXPORTED: &str = "exported";
 
 type Peers = BTreeMap<DeviceId, PeerDevice>;
 
+/// Returns the folders that other members read, which leaves out backups.
+fn shared(folders: &[FolderStatus]) -> impl Iterator<Item = &FolderStatus> {
+    folders.iter().filter(|it| it.kind == FolderKind::Shared)
+}
+
 impl OpenWorkspace {
     pub(super) fn read_exported_submissions(&mut self) -> Result<(), CommandError> {
         self.exported_submissions = local_values::read_value(&mut self.replica, EXPORTED)?;
@@ -110,6 +115,8 @@ impl OpenWorkspace {
         files.filter(|it| self.files.local_files().contains_key(it)).collect()
     }
 
+    /// Returns the furthest stage that a submission and its attached `files` have reached; `None`
+    /// if the user is no longer a member, or there is no facilitator to name.
     fn find_delivery(
         &self,
         submitted: &SubmittedEnvelopes,
@@ -117,55 +124,91 @@ impl OpenWorkspace {
         peers: &Peers,
         folders: &[FolderStatus],
     ) -> Option<Delivery> {
+        // Before the admission, the answers travel as a reply inside the join request.
         if let Some(stage) = self.reply_stage(folders) {
             let facilitator = delivery::nearest_facilitator(&self.workspace, &peers.values())?;
             return Some(Delivery { facilitator, stage });
         }
-        let me = self.workspace.own_member().filter(|_| !self.is_removed())?;
+        let me = self.workspace.own_member()?;
+        if self.is_removed() {
+            return None;
+        }
+        // A facilitator's own answers are on a facilitator's device already.
         if delivery::is_facilitator(me) {
             return Some(Delivery { facilitator: me.id, stage: DeliveryStage::Delivered });
         }
-        let (facilitators, colleagues): (Vec<_>, Vec<_>) = peers.iter().partition(|(_, it)| {
-            self.workspace.members.get(&it.member).is_some_and(delivery::is_facilitator)
-        });
-        let at = |stage, is_there: &dyn Fn(DeviceId, &PeerDevice) -> bool| {
-            let (_, peer) = facilitators.iter().find(|(device, peer)| is_there(**device, peer))?;
-            Some(Delivery { facilitator: peer.member, stage })
-        };
-        let has_it = |device| {
-            self.holdings_of(device).any(|it| self.counts(submitted, it))
-                && files.iter().all(|it| self.has_file(device, it))
-        };
-        let shared = || folders.iter().filter(|it| it.kind == FolderKind::Shared);
-        let reads_it = |device| {
-            shared().any(|it| {
-                it.devices.contains(&device) && self.folder_holds(&it.path, &submitted.own, files)
-            })
-        };
-        let will_read_it =
-            |device| shared().any(|it| it.problem.is_none() && it.devices.contains(&device));
-        let reached = at(DeliveryStage::Delivered, &|device, _| has_it(device))
-            .or_else(|| at(DeliveryStage::InFolder, &|device, _| reads_it(device)))
-            .or_else(|| {
-                at(DeliveryStage::Leaving, &|device, it| it.online || will_read_it(device))
-            });
-        if reached.is_some() {
-            return reached;
+        if let Some(delivery) = self.delivery_under_way(submitted, files, peers, folders) {
+            return Some(delivery);
         }
-        let stage = if submitted.operations.iter().all(|it| self.exported_submissions.contains(it))
-        {
+
+        // No route to a facilitator is known, so the stage says where else the submission is.
+        let is_exported =
+            submitted.operations.iter().all(|it| self.exported_submissions.contains(it));
+        // The user's own other devices bring it no closer to a facilitator.
+        let mut colleagues =
+            peers.iter().filter(|(_, peer)| peer.member != me.id && !self.is_facilitator(peer));
+        let stage = if is_exported {
             DeliveryStage::InBundle
         } else if let Some((_, colleague)) =
-            colleagues.iter().find(|(device, it)| it.member != me.id && has_it(**device))
+            colleagues.find(|(device, _)| self.has_submission(**device, submitted, files))
         {
             DeliveryStage::WithColleague(colleague.member)
-        } else if shared().any(|it| self.folder_holds(&it.path, &submitted.own, files)) {
+        } else if shared(folders).any(|it| self.folder_holds(&it.path, &submitted.own, files)) {
             DeliveryStage::InUnusedFolder
         } else {
             DeliveryStage::Saved
         };
         let facilitator = delivery::nearest_facilitator(&self.workspace, &peers.values())?;
         Some(Delivery { facilitator, stage })
+    }
+
+    /// Returns the delivery if a facilitator has the submission, or will get it without the user's
+    /// help. Each stage is tried for all facilitators before the next, so that the furthest wins.
+    fn delivery_under_way(
+        &self,
+        submitted: &SubmittedEnvelopes,
+        files: &[FileId],
+        peers: &Peers,
+        folders: &[FolderStatus],
+    ) -> Option<Delivery> {
+        let facilitators: Vec<_> =
+            peers.iter().filter(|(_, peer)| self.is_facilitator(peer)).collect();
+        for &(device, peer) in &facilitators {
+            if self.has_submission(*device, submitted, files) {
+                return Some(Delivery {
+                    facilitator: peer.member,
+                    stage: DeliveryStage::Delivered,
+                });
+            }
+        }
+        for &(device, peer) in &facilitators {
+            let mut used = shared(folders).filter(|it| it.devices.contains(device));
+            if used.any(|it| self.folder_holds(&it.path, &submitted.own, files)) {
+                return Some(Delivery { facilitator: peer.member, stage: DeliveryStage::InFolder });
+            }
+        }
+        for &(device, peer) in &facilitators {
+            let mut used = shared(folders).filter(|it| it.devices.contains(device));
+            if peer.online || used.any(|it| it.problem.is_none()) {
+                return Some(Delivery { facilitator: peer.member, stage: DeliveryStage::Leaving });
+            }
+        }
+        None
+    }
+
+    fn is_facilitator(&self, peer: &PeerDevice) -> bool {
+        self.workspace.members.get(&peer.member).is_some_and(delivery::is_facilitator)
+    }
+
+    /// Returns whether `device` has confirmed that it has the submission and all attached `files`.
+    fn has_submission(
+        &self,
+        device: DeviceId,
+        submitted: &SubmittedEnvelopes,
+        files: &[FileId],
+    ) -> bool {
+        self.holdings_of(device).any(|it| self.counts(submitted, it))
+            && files.iter().all(|it| self.has_file(device, it))
     }
 
     /// Returns whether a device with `holdings` can count the submission.

@@ -13,12 +13,15 @@ use muster_model::{
         fold::{FoldedReview, RejectReason},
         op::ControlOp,
     },
-    document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
+    document::{AnswerFreeText, DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
     intent::check_answer,
     rights::refusal::Refusal,
     snapshot::drafts::Draft,
 };
-use muster_scoring::answer::{Answer, AnswerRoute, AnswerValue};
+use muster_scoring::{
+    answer::{Answer, AnswerRoute, AnswerValue},
+    framework::Framework,
+};
 
 use super::{WriteResult, refuse_edit, unsent::EditTarget};
 use crate::replica::{Replica, WriteError};
@@ -34,6 +37,43 @@ struct AnswerChange {
     answer: Option<Answer>,
     note: Option<String>,
     kind: ChangeKind,
+}
+
+impl AnswerChange {
+    /// Returns the answer whose free text the question has after this change.
+    fn answer_with_text(&self, stored_level: Option<&Answer>, stored: &AnswerFreeText) -> Answer {
+        let mut answer = match &self.answer {
+            Some(answer) => answer.clone(),
+            // Without a level, only a note that doesn't depend on one remains.
+            None => only_note(stored.independent_note(&self.question).unwrap_or_default()),
+        };
+        if let Some(note) = &self.note {
+            answer.note.clone_from(note);
+        } else if stored_level.is_none() && answer.note.is_empty() {
+            // A note that was written before the first level stays.
+            stored.note(&self.question).clone_into(&mut answer.note);
+        }
+        answer
+    }
+
+    /// Returns the level that the lane holds after this change: `answer` without its free text.
+    /// Returns `None` if the change leaves the question unanswered.
+    fn level(
+        &self,
+        answer: &Answer,
+        stored_level: Option<&Answer>,
+        framework: &Framework,
+    ) -> Option<Answer> {
+        self.answer.as_ref()?;
+        let mut level = answer.to_level(framework, &self.question);
+        // The reason for “not applicable” may have been withdrawn. It still counts as given.
+        if self.kind == ChangeKind::Note
+            && let Some(stored) = stored_level
+        {
+            level.value = stored.with_placeholders().value;
+        }
+        Some(level)
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -240,50 +280,43 @@ impl Replica {
         let is_pinned = self.control().review(review).is_some_and(FoldedReview::is_pinned);
         let has_submitted = !is_guest && self.needs_renewal(review, me);
         let mut split = SplitAnswers::default();
-        for AnswerChange { question, answer, note, kind } in changes {
-            let is_note = kind == ChangeKind::Note;
-            let stored = lane.and_then(|it| it.answer(&question));
+        for change in changes {
+            let is_note = change.kind == ChangeKind::Note;
+            let stored = lane.and_then(|it| it.answer(&change.question));
             let stored_level = stored.as_ref().and_then(|it| it.now.answer.as_deref());
+            let answer = change.answer_with_text(stored_level, &free_text);
+            let level = change.level(&answer, stored_level, &framework);
 
-            let mut new = answer.clone().unwrap_or_else(|| {
-                only_note(free_text.independent_note(&question).unwrap_or_default())
-            });
-            if let Some(note) = note {
-                new.note = note;
-            } else if stored_level.is_none() && new.note.is_empty() {
-                free_text.note(&question).clone_into(&mut new.note);
-            }
-            let is_interview = is_guest && is_note
-                || new.recording.is_some_and(|it| it.route == AnswerRoute::Interview);
+            // Only facilitators read the notes of an interview. A note that is written for a guest
+            // is one of those.
+            let is_interview = (is_guest && is_note)
+                || answer.recording.is_some_and(|it| it.route == AnswerRoute::Interview);
             let scope = if is_interview {
                 FreeTextScope::Confidential(review)
             } else {
                 FreeTextScope::Answers(review)
             };
-            let mut texts = free_text.changed_texts(scope.of(me), &question, &new, now);
-            if kind == ChangeKind::Draft {
+            let mut texts = free_text.changed_texts(scope.of(me), &change.question, &answer, now);
+            if change.kind == ChangeKind::Draft {
+                // Replaced text is erased later, which must not make an older version current.
                 texts = texts.into_iter().map(|it| free_text.replacing_all(it)).collect();
             }
-            let mut level = answer.map(|_| new.to_level(&framework, &question));
-            // The reason may have been withdrawn. It still counts as given.
-            if let (true, Some(level), Some(stored)) = (is_note, &mut level, stored_level) {
-                level.value = stored.with_placeholders().value;
-            }
-            let changes_only_note =
-                matches!(
-                    texts.as_slice(),
-                    [TextContent { subject: Subject::Answer(_, AnswerField::Note), .. }]
-                ) && stored.as_ref().is_none_or(|it| it.conflicting_values.is_empty());
-            // Collecting may have ended, even if this device doesn't know. A new version of the level then makes the
-            // note a late answer, and leaves the counted one as it is.
-            let may_be_late = (is_pinned || has_submitted || kind == ChangeKind::Draft)
+
+            // Saving an answer settles a conflict, and that takes a new version of the level.
+            let has_conflict = stored.as_ref().is_some_and(|it| !it.conflicting_values.is_empty());
+            let changes_only_note = level.as_ref() == stored_level
+                && (is_note || (is_single_note(&texts) && !has_conflict));
+            // Collecting may have ended, even if this device doesn't know. A new version of the
+            // level then makes the note a late answer, and leaves the counted one as it is.
+            let may_be_late = (is_pinned || has_submitted || change.kind == ChangeKind::Draft)
                 && !is_interview
                 && stored_level.is_some();
-            if level.as_ref() == stored_level && (is_note || changes_only_note) && !may_be_late {
+            if changes_only_note && !may_be_late {
+                // The note refers to the version of the level that is there already.
                 let level = stored.as_ref().map(|it| it.now.change);
                 split.notes.extend(texts.into_iter().map(|it| TextContent { level, ..it }));
             } else {
-                split.levels.push((question, level));
+                split.levels.push((change.question, level));
                 split.texts.extend(texts);
             }
         }
@@ -422,6 +455,11 @@ impl Replica {
         ids.push(self.write_erasure_order(ControlOp::Erase { member }, now)?);
         Ok(ids)
     }
+}
+
+/// Returns whether `texts` is the note of an answer, and nothing else.
+fn is_single_note(texts: &[TextContent]) -> bool {
+    matches!(texts, [TextContent { subject: Subject::Answer(_, AnswerField::Note), .. }])
 }
 
 /// Returns an answer that fits every question, and has no free text but `note`.

@@ -118,6 +118,9 @@ struct Difference {
     expected: Lacking,
     /// Number of this device's own envelopes among `due` that no file holds.
     own_missing: u64,
+    /// Whether the folder has a bare envelope whose content this device has, because its erasure
+    /// turned out void.
+    restores_erased: bool,
 }
 
 /// The envelopes in some files of the folder.
@@ -354,8 +357,8 @@ impl FolderSync {
 
     /// Finds out what the folder lacks, and who has to write it.
     ///
-    /// A device relies on no other for its own envelopes. It carries those of others at once if their authors don't use
-    /// the folder, and otherwise after a day.
+    /// A device relies on no other for its own envelopes. It carries those of others at once if
+    /// their authors don't use the folder, and otherwise after a day.
     fn compare(
         &mut self,
         replica: &Replica,
@@ -363,54 +366,96 @@ impl FolderSync {
         attachments: &Attachments<'_>,
         now: Timestamp,
     ) -> Difference {
-        let present = || {
-            self.files.iter().filter(|(path, file)| writer.counts(file) && !backup::is_copy(path))
-        };
-        let anywhere = Coverage::of(present().map(|(_, file)| file));
-        let own_files =
-            Coverage::of(present().filter(|(path, _)| writer.owns(path)).map(|(_, file)| file));
-        let retired = Coverage::of(self.files.values().filter(|it| it.retired.is_some()));
         let colleagues = self.colleagues(replica, writer);
-        let own: BTreeSet<_> = replica.own_authors().iter().map(DevicePrefix::of_device).collect();
-        let mut difference = Difference::default();
-        let mut brings_back = false;
-        for (author, id, is_control) in replica.index().all_entries() {
-            let is_own = own.contains(&author);
-            if (if is_own { &own_files } else { &anywhere }).covers(replica, &id) {
-                continue;
-            }
-            let was_here = retired.lists(&id) || retired.lists(&placeholder_id(&id));
-            difference.own_missing += u64::from(is_own && !was_here);
-            // If the folder has it bare, its erasure turned out void, and its author may no longer have it.
-            let was_erased = anywhere.lists(&placeholder_id(&id));
-            brings_back |= was_erased;
-            let is_expected = !was_erased
-                && colleagues.iter().any(|(it, _)| DevicePrefix::of_device(it) == author);
-            if is_own || was_here || writer.role.is_some() && !is_expected {
-                difference.due.envelopes.push((id, is_control));
-            } else if writer.role.is_some() {
-                difference.expected.envelopes.push((id, is_control));
-            }
-        }
-        let bundles = present().filter_map(|(_, file)| file.bundle());
+        let mut difference = self.compare_envelopes(replica, writer, &colleagues);
+
+        let bundles = self.present_files(writer).filter_map(|(_, file)| file.bundle());
         let stored: BTreeSet<&FileId> = bundles.flat_map(|it| &it.attachments).collect();
-        for (id, member) in &attachments.referenced {
-            if writer.role.is_none() || !attachments.here.contains(id) || stored.contains(id) {
+        let is_member = writer.role.is_some();
+        for (id, author) in &attachments.referenced {
+            let can_write = is_member && attachments.here.contains(id);
+            if !can_write || stored.contains(id) {
                 continue;
             }
-            let is_own = replica.control().member_id_of(&writer.device) == Some(*member);
-            if !is_own && !brings_back && colleagues.iter().any(|(_, it)| it == member) {
+            let is_own = replica.control().member_id_of(&writer.device) == Some(*author);
+            // After a void erasure, the author may no longer have the file.
+            let is_left_to_author = !is_own
+                && !difference.restores_erased
+                && colleagues.iter().any(|(_, member)| member == author);
+            if is_left_to_author {
                 difference.expected.attachments.push(*id);
             } else {
                 difference.due.attachments.push(*id);
             }
         }
+
+        // The day of waiting starts when the folder first lacks something of a colleague.
         if difference.expected.is_empty() {
             self.lacking_since = None;
-        } else if has_passed(DAY_MS, *self.lacking_since.get_or_insert(now), now) {
-            difference.due.append(&mut difference.expected);
+        } else {
+            let since = *self.lacking_since.get_or_insert(now);
+            if has_passed(DAY_MS, since, now) {
+                difference.due.append(&mut difference.expected);
+            }
         }
         difference
+    }
+
+    /// Divides the envelopes that the folder lacks between this device and its `colleagues`.
+    fn compare_envelopes(
+        &self,
+        replica: &Replica,
+        writer: &Writer,
+        colleagues: &[(DeviceId, MemberId)],
+    ) -> Difference {
+        let in_any_file = Coverage::of(self.present_files(writer).map(|(_, file)| file));
+        let own_files = self.present_files(writer).filter(|(path, _)| writer.owns(path));
+        let in_own_files = Coverage::of(own_files.map(|(_, file)| file));
+        let in_retired_files = Coverage::of(self.files.values().filter(|it| it.retired.is_some()));
+        let own_authors: BTreeSet<_> =
+            replica.own_authors().iter().map(DevicePrefix::of_device).collect();
+
+        let mut difference = Difference::default();
+        for (author, id, is_control) in replica.index().all_entries() {
+            let is_own = own_authors.contains(&author);
+            let coverage = if is_own { &in_own_files } else { &in_any_file };
+            if coverage.covers(replica, &id) {
+                continue;
+            }
+            let bare_id = placeholder_id(&id);
+            let is_retired = in_retired_files.lists(&id) || in_retired_files.lists(&bare_id);
+            if is_own && !is_retired {
+                difference.own_missing += 1;
+            }
+            // If the folder has it bare, its erasure turned out void, and its author may no longer
+            // have it.
+            let was_erased = in_any_file.lists(&bare_id);
+            difference.restores_erased |= was_erased;
+            let is_left_to_author = !was_erased
+                && colleagues.iter().any(|(device, _)| DevicePrefix::of_device(device) == author);
+
+            // A retired file can only be deleted once its content is written again.
+            if is_own || is_retired {
+                difference.due.envelopes.push((id, is_control));
+                continue;
+            }
+            // A device that is removed or not yet admitted carries nothing else for others.
+            if writer.role.is_none() {
+                continue;
+            }
+            if is_left_to_author {
+                difference.expected.envelopes.push((id, is_control));
+            } else {
+                difference.due.envelopes.push((id, is_control));
+            }
+        }
+        difference
+    }
+
+    /// Returns the files whose content counts as present, with their paths. The dated copies of a
+    /// backup don't.
+    fn present_files(&self, writer: &Writer) -> impl Iterator<Item = (&String, &KnownFile)> {
+        self.files.iter().filter(|(path, file)| writer.counts(file) && !backup::is_copy(path))
     }
 
     /// Returns the other current devices that use this folder, with their members. A backup relies on none.
