@@ -101,6 +101,8 @@ impl Standpoint {
         fold: &dyn Fn(&Entries) -> ControlState,
     ) -> ControlState {
         let whole = fold(entries);
+        // A dispute needs a void revocation, or an operation that its own member voided. Most
+        // histories have neither, and need no further fold.
         if !whole
             .void_operations()
             .any(|(id, _)| entries.get(&id).is_some_and(|it| it.body.op.is_revocation()))
@@ -137,6 +139,7 @@ impl ControlState {
             .filter_map(|it| entries.get(&it.op))
         {
             let op = &entry.body.op;
+            // The target of the revocation: all devices of a member, or one of them.
             let (member, device) =
                 if let ControlOp::SetRole { member, .. } | ControlOp::Remove { member, .. } = op {
                     (Some(*member), None)
@@ -145,7 +148,10 @@ impl ControlState {
                 } else {
                     continue;
                 };
+            // A revocation of another member needs an owner's role, which an ouster takes away.
             if member == self.member_id_of(&entry.author) {
+                // The pairs are only candidates: an operation may be void for another reason.
+                // `undermines_ouster` narrows them down.
                 let void = self.void_operations().filter_map(|(id, _)| entries.get(&id));
                 pairs.extend(
                     void.filter(|it| {
@@ -210,6 +216,8 @@ impl<'a> Trial<'a> {
         )
     }
 
+    /// Returns whether `state` undoes no ouster, and lets no target of one take back what it built
+    /// on. Invariant: the state of every side is consistent.
     fn is_consistent(&self, state: &ControlState) -> bool {
         !state.void_operations().any(|(op, why)| self.is_undone(state, op, why))
             && !state
@@ -228,12 +236,19 @@ impl<'a> Trial<'a> {
     ) -> bool {
         let is_concurrent =
             |it| !self.past.includes(it, revocation.id) && !self.past.includes(revocation.id, it);
+        // Work that the ouster had seen must survive in two cases: it is a signature, or the
+        // revoking device wrote it itself. A device can only be concurrent with its own operation
+        // if it forked its log, as backdating does.
         let is_protected = void.author == revocation.author || void.body.op.is_signature();
+        // The possible ousters. A backdated revocation is concurrent with the one that it evades.
         let mut others = state.log.iter().filter(|it| {
             it.reject_reason.is_none() && it.device != revocation.author && is_concurrent(it.op)
         });
+        // A revocation spares what it has seen, and rightly voids what follows it.
         is_concurrent(void.id)
             && others.any(|line| {
+                // If the ousting device wrote `void`, the target has taken that device's rights.
+                // That can happen between two devices of one owner.
                 (line.device == void.author || is_protected && self.past.includes(line.op, void.id))
                     && self
                         .ouster(line.op)
@@ -252,9 +267,11 @@ impl<'a> Trial<'a> {
     /// Returns whether the void `op` is an ouster whose work no other one does in `state`.
     fn is_undone(&self, state: &ControlState, op: EnvelopeId, why: RejectReason) -> bool {
         let Some(ouster) = self.ouster(op) else { return false };
+        // It was void already in the history that this device applied, so nothing is undone now.
         let is_settled =
             self.applied.contains(&op) && !self.applied_state.ousters.contains_key(&op);
         let replaces = |(other, kind): (&EnvelopeId, &RevocationKind)| {
+            // Any ouster replaces a demotion. Only the loss of the device replaces a removal.
             let covers = |device: &DeviceId| {
                 state.member_id_of(device).is_some_and(|it| kind.applies_to(*device, it))
                     && (matches!(ouster.kind, RevocationKind::Role(..))
@@ -262,10 +279,17 @@ impl<'a> Trial<'a> {
             };
             let mut of_targets =
                 self.entries.values().filter(|it| ouster.targets.contains(&it.author));
+            // A revocation spares the operations that it has seen. One that has seen more of the
+            // targets' operations would let those through.
             let lets_more_count = of_targets
                 .any(|it| self.past.includes(*other, it.id) && !self.past.includes(op, it.id));
+            // The author of `op` must have taken the other author for a remaining owner. So a
+            // target can't replace the ouster with a revocation of their own.
             let is_by_owner =
                 self.entries.get(other).is_some_and(|it| ouster.owners.contains(&it.author));
+            // A revocation that `op` had seen can't do its work, since `op` still took rights after
+            // it. `Overruled` means that two owners changed the same role concurrently. Rank
+            // settles that, whatever each had seen.
             !self.past.includes(op, *other)
                 && ouster.targets.iter().all(covers)
                 && is_by_owner
@@ -274,10 +298,14 @@ impl<'a> Trial<'a> {
         !is_settled && !state.ousters.iter().any(replaces)
     }
 
+    /// Returns `op` as an ouster; `None` if it is none. This depends only on the ancestors of `op`,
+    /// which never change, so the result is cached.
     fn ouster(&self, op: EnvelopeId) -> Option<Ouster> {
         let find = || {
             let state = self.fold_only(&self.seen_by(op));
             let kind = *state.ousters.get(&op)?;
+            // After `op`, removed devices are among the former ones, and demoted ones are still
+            // current.
             let removed =
                 state.former.iter().filter(|(_, it)| it.removal_op == op).map(|(device, _)| device);
             let demoted =
@@ -306,6 +334,8 @@ impl<'a> Trial<'a> {
                 return Side { kept, claims, state };
             }
             // Any kind of operation can void an ouster indirectly, so the culprit is found by bisection.
+            // Invariant: the first `fitting` operations are consistent with `kept`, and the first
+            // `too_many` aren't.
             let mut fitting = 0;
             let mut too_many = rest.len();
             while too_many - fitting > 1 {
@@ -318,6 +348,7 @@ impl<'a> Trial<'a> {
             }
             kept.extend(rest.drain(..fitting));
             let claim = rest.remove(0);
+            // The descendants of a claim are set aside with it.
             rest.retain(|it| !self.past.includes(*it, claim));
             claims.push(claim);
         }
@@ -356,6 +387,7 @@ impl<'a> Trial<'a> {
         let has_device = |side: &&Side| {
             self.standpoint.keys.iter().any(|it| side.state.devices.contains_key(it))
         };
+        // A side that has this device beats one that only knows the entered recovery code.
         if sides.iter().any(has_device) {
             sides.retain(has_device);
         } else if let Some(side) = self.side_of_code(&sides) {
@@ -397,6 +429,8 @@ impl<'a> Trial<'a> {
     }
 
     fn await_choice(&self, sides: &[&Side]) -> (ControlState, Dispute) {
+        // Until the user chooses, the device stays where it was. If it wasn't a member there, it
+        // shows what all sides have in common.
         let state = if self.standpoint.belongs_to(&self.applied_state) {
             self.applied_state.clone()
         } else {

@@ -64,9 +64,12 @@ impl ControlState {
     pub fn invitation_end(&self, invite: InviteId, now: Timestamp) -> Option<InvitationEnd> {
         let invite = self.invites.get(&invite)?;
         let (made, _) = self.invited_by.get(&invite.id)?;
+        // Whether `op` follows the invitation in the order of the fold. Timestamps are unverified.
         let is_later = |op: EnvelopeId| {
             self.log.iter().rev().take_while(|it| it.op != *made).any(|it| it.op == op)
         };
+        // The holders are the member whom it names, and those who joined with it or with another
+        // invitation of the same person.
         let devices = self.invitations_like(invite).flat_map(|it| &it.joined);
         let holders =
             devices.filter_map(|(device, _)| self.member_id_of(device)).chain(invite.member);
@@ -74,11 +77,14 @@ impl ControlState {
         if self.withdrawn_invites.contains(&invite.id) {
             return Some(InvitationEnd::Withdrawn);
         }
+        // A removal before the invitation doesn't end it: the person was invited back.
         if removals.any(|it| is_later(it.op)) {
             return Some(InvitationEnd::HolderRemoved);
         }
         let is_over =
             |id: &ReviewId| self.review(*id).is_none_or(|it| it.state == ReviewState::Closed);
+        // Expiry alone ends nothing. The holder may have answers, and waits for a decision as long
+        // as a review could take them.
         let is_finished = match self.lasting_invites.get(&invite.id) {
             Some(lasting) if !lasting.reviews.is_empty() => lasting.reviews.iter().all(is_over),
             // It names no review, so it is for the first one to be finished after it.
@@ -162,9 +168,14 @@ impl ControlState {
         else {
             return false;
         };
+        // Another device of a known person gets all their rights. Only the inviter's own needs no
+        // comparison of the verification words.
         if invite.member.is_some() {
             return !invite.needs_words();
         }
+        // The inviter may have lost the role since. `InviterAway` is the reason that remains when
+        // nothing else calls for a decision. Of several invitations of one person, the first usable
+        // one decides which device admits.
         self.role_of(&device) >= Some(Role::Facilitator)
             && self.wait_reason(invite, name, now) == WaitReason::InviterAway
             && self.invitations_like(invite).find(is_usable).is_some_and(is_made_here)

@@ -20,6 +20,8 @@ impl ControlState {
         past: &CausalIndex,
         fold: impl Fn(&Entries) -> Self,
     ) {
+        // Both kinds of operation bring a lane key into the history. If one is void, answers that a
+        // finish lists may be unreadable.
         let void = self.log.iter().filter(|it| it.reject_reason.is_some());
         let void: Vec<&ControlEntry> = void
             .filter_map(|it| entries.get(&it.op))
@@ -29,6 +31,7 @@ impl ControlState {
             .collect();
         let is_affected = |review: ReviewId, finish: &FoldedFinish| {
             let mut listed = finish.state.lanes.keys().chain(finish.state.assignments.keys());
+            // A listed person is missing from `people` if their admission has become void.
             listed.any(|it| !finish.people.contains_key(it))
                 || void.iter().any(|it| {
                     it.body.op.worked_review() == Some(review) && past.includes(finish.op, it.id)
@@ -39,6 +42,8 @@ impl ControlState {
             let finishes = review.finishes.iter().filter(|it| is_affected(review.id, it));
             affected.extend(finishes.map(|it| (review.id, it.op)));
         }
+        // Each takes a fold of its own, so only the affected finishes get one. The ancestors of a
+        // finish never change, so all devices arrive at the same state.
         for (review, finish) in affected {
             let mut seen = entries.clone();
             seen.retain(|id, _| past.includes(finish, *id));

@@ -261,6 +261,10 @@ impl PendingOperation<'_> {
         let member = self.control.members.get(&member).ok_or(RejectReason::NotMember)?;
         let mut role = member.role;
         for (id, revocation) in self.context.revocations.iter() {
+            // A revocation applies to every operation of its target that it hasn't seen, which
+            // defeats backdating. The exceptions are accepted late work, the senior side of a
+            // mutual revocation, and the admission of a later owner by a non-owner who revokes
+            // their own rights. Equal seniority means the same member.
             if !revocation.kind.applies_to(device, member.id)
                 || self.counts_as_before(id)
                 || self.withstands_revocation(id, revocation)
@@ -274,6 +278,7 @@ impl PendingOperation<'_> {
             let is_exempt =
                 || self.context.exemptions.is_kept_by_ending(self.context.past, self.entry, id);
             match revocation.kind {
+                // A role change that this operation has seen is part of `member.role` already.
                 RevocationKind::Role(_, new_role) if !self.follows_from(self.id, id) => {
                     role = role.min(new_role);
                 }
@@ -288,6 +293,7 @@ impl PendingOperation<'_> {
                 | RevocationKind::Revoke(_) => {}
             }
         }
+        // The device is a guest's stand-in, whose keys another member holds.
         if self.control.user_of(&device) != Some(member.id) && !self.suits_stand_in(member.id) {
             return Err(RejectReason::StandIn);
         }

@@ -105,6 +105,8 @@ impl Replica {
     pub(super) fn missing_shared_keys(&self) -> Result<KeysPayload, WriteError> {
         let control = self.control();
         let keys = &self.state.keys;
+        // The latest first: a link to it usually leads on to all older keys. Keys of void
+        // operations are included, because content may be encrypted with them.
         let named = || control.named_keys.iter().rev();
         let control_keys: Vec<_> = named().filter_map(|it| keys.keyring.get(&it.control)).collect();
         let group_keys = named().filter_map(|it| self.group_key_of(it)).collect();
@@ -113,8 +115,12 @@ impl Replica {
             (Audience::Members, Role::Observer, control_keys),
             (Audience::Facilitators, Role::Facilitator, group_keys),
         ] {
+            // Only a key that may encrypt is handed out. Readers reach retired ones by its links.
             let Some(key) = self.usable_key(audience) else { continue };
             let id = key.id();
+            // Others can't check a copy, so it only counts if its sender may hold the key.
+            // Otherwise any device could keep a reader from getting it, by sending a broken copy
+            // first.
             let is_reader = |it: &DeviceId| control.role_of(it) >= Some(role);
             let lacking =
                 control.key_holders(role).filter(|it| keys.should_send(id, it.device, is_reader));
@@ -175,18 +181,26 @@ impl Replica {
         let copies_of = |received: &ReceivedLabel| {
             let label = received.label;
             let member = received.label.content.member();
+            // Only copies from senders who could have had the key count: its member, and present or
+            // former facilitators.
             let holders = keys.holders(label.key, |it| {
                 control.member_id_of(it) == Some(member) || was_facilitator(control, it)
             });
             let devices =
                 control.members.get(&member)?.own_devices().map(|it| Holder::Device(it.device));
             let mut readers = devices.chain(current.group.as_ref().map(|it| Holder::Key(it.id)));
+            // Facilitators read through the group key, so their devices need no copies of their
+            // own.
             if readers.all(|it| holders.contains(&it)) {
                 return None;
             }
             let copies = self.personal_copies(label, self.key_with_label(&label)?, &holders);
+            // Wrapping fails for an invalid public key. An empty payload would be written again and
+            // again.
             (copies.for_group.is_some() || !copies.wraps.is_empty()).then_some(copies)
         };
+        // A key may have several labels, because any member can claim it. `key_with_label` accepts
+        // only one that proves possession, and the first that yields copies is used.
         keys.labels
             .values()
             .filter_map(|all| all.iter().filter(|it| self.looks_after(it)).find_map(copies_of))

@@ -223,6 +223,7 @@ impl ReceivedKeys {
         views: &WorkspaceViews,
     ) {
         let revision = self.revision(views);
+        // Neither the keys nor the history have changed since the last call.
         if self.collected_at.replace(revision) == Some(revision) {
             return;
         }
@@ -243,11 +244,13 @@ impl ReceivedKeys {
             };
             if (identity.is_some() || group.is_some()) && self.take_grant(&label, views.control()) {
                 let crypto = Arc::clone(crypto);
+                // The copy is only unwrapped when the key is first needed.
                 self.keyring.insert_wrapped(label.key, move || {
                     let identity = identity.or(group.map(|it| Arc::new(identity_of_key(&it))))?;
                     unwrap_checked(&*crypto, &identity, label.key, &sealed)
                 });
             } else {
+                // The group key or the announcement may still arrive, so the copy is tried again.
                 self.personal_copies.push((label, holder, sealed));
             }
         }

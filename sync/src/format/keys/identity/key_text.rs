@@ -25,6 +25,7 @@ impl Identity {
         let text = std::str::from_utf8(text).ok().ok_or(IdentityError::Damaged)?;
         let mut lines = text.lines().map(str::trim_end).filter(|it| !it.starts_with('#'));
         let version = lines.next().and_then(|it| it.strip_prefix(TITLE));
+        // The version is checked first, so that a newer layout isn't reported as damage.
         match version.and_then(|it| it.parse::<u32>().ok()) {
             Some(VERSION) => {}
             Some(found) if found > VERSION => return Err(IdentityError::Newer { found }),
@@ -36,6 +37,8 @@ impl Identity {
         });
         let seed = seed.map(Zeroizing::new).ok_or(IdentityError::Damaged)?;
         let checked = lines.next().and_then(|it| it.strip_prefix("check "));
+        // Any 32 bytes are a valid seed. Without the checksum, a damaged file would load as another
+        // device.
         if checked == Some(seed_checksum(&seed).as_str()) && lines.next().is_none() {
             Ok(Self::from_seed(*seed))
         } else {
