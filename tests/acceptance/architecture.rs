@@ -1,5 +1,5 @@
 //! Architecture rules that the compiler can't check: the dependencies of the packages, and the names that a module may
-//! use. `.github/ARCHITECTURE.md` explains them.
+//! use. `ARCHITECTURE.md` explains them.
 
 use std::{
     collections::BTreeSet,
@@ -448,7 +448,7 @@ fn front_ends_build_no_edit_except_to_undo() {
 
 #[test]
 fn every_package_and_core_module_is_in_the_code_map() {
-    let map = fs::read_to_string(root().join(".github/ARCHITECTURE.md")).unwrap();
+    let map = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
     for package in ["model", "model/base", "model/scoring", "sync"] {
         let folder = format!("{package}/src/");
         let places = map.lines().filter_map(|it| it.strip_prefix(&format!("| `{folder}")));
