@@ -1,5 +1,6 @@
 //! Translations: the window shows no text that bypasses `tr!`, and every message exists in every language.
 
+mod data_files;
 mod source;
 mod vocabulary;
 
@@ -13,6 +14,7 @@ use fluent_syntax::{
     ast::{Entry, Expression, InlineExpression, Pattern, PatternElement},
     parser,
 };
+use muster_base::language::Locale;
 
 use source::{Literal, Source};
 
@@ -68,7 +70,6 @@ const MARKUP: &[&str] = &[
     "core/src/navigation/guide.rs",
     "core/src/result/export.rs",
     "core/src/setup/library.rs",
-    "core/src/text/day.rs",
     "core/src/text/i18n/catalog.rs",
     "core/src/text/i18n/locale.rs",
     "core/src/text/money.rs",
@@ -319,36 +320,46 @@ fn every_message_in_the_sources_exists_and_every_message_is_used() {
 }
 
 #[test]
-fn german_has_all_messages_with_the_same_arguments() {
+fn every_language_has_all_messages_with_the_same_arguments() {
+    for locale in Locale::ALL.into_iter().filter(|it| *it != Locale::English) {
+        assert_has_all_messages(locale.code());
+    }
+}
+
+fn assert_has_all_messages(language: &str) {
     let english = read_messages("en");
-    let german = read_messages("de");
-    let mut problems = german.problems;
-    for (key, message) in &english.messages {
-        match german.messages.get(key) {
-            None => problems.push(format!("German lacks {key}")),
+    let translated = read_messages(language);
+    let mut problems = translated.problems;
+    // English has no messages for errors, so German is their reference.
+    let mut errors = read_messages("de").messages;
+    errors.retain(|key, _| key.starts_with(WITHOUT_ENGLISH));
+    for (key, message) in english.messages.iter().chain(&errors) {
+        match translated.messages.get(key) {
+            None => problems.push(format!("{language} lacks {key}")),
             Some(it) if it.args != message.args => {
-                problems.push(format!("{key} has {:?}, in German {:?}", message.args, it.args));
+                problems.push(format!("{key} has {:?}, in {language} {:?}", message.args, it.args));
             }
+            Some(_) if errors.contains_key(key) => {}
             Some(it) if it.text == message.text && it.text.split(' ').count() > 3 => {
-                problems.push(format!("{key} is not translated"));
+                problems.push(format!("{key} is not translated to {language}"));
             }
             Some(_) => {}
         }
     }
-    let only_german = german
+    let surplus = translated
         .messages
         .keys()
-        .filter(|it| !english.messages.contains_key(*it) && !it.starts_with(WITHOUT_ENGLISH));
+        .filter(|it| !english.messages.contains_key(*it) && !errors.contains_key(*it));
     let twins = english.messages.keys().filter(|it| it.starts_with(WITHOUT_ENGLISH));
     problems.extend(twins.map(|it| format!("the English of {it} belongs in `Display`")));
-    problems.extend(only_german.map(|it| format!("only German has {it}")));
+    problems.extend(surplus.map(|it| format!("only {language} has {it}")));
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
 fn every_message_file_is_loaded_and_has_no_exclamation_mark() {
     let catalog = fs::read_to_string(root().join("app/core/src/text/i18n/catalog.rs")).unwrap();
-    for language in ["en", "de"] {
+    for language in Locale::ALL.map(Locale::code) {
         let mut paths = Vec::new();
         find_files(&root().join("assets/locales").join(language), "ftl", &mut paths);
         assert!(paths.len() > 20, "the translations were found");
@@ -364,7 +375,7 @@ fn every_message_file_is_loaded_and_has_no_exclamation_mark() {
 
 #[test]
 fn the_guides_name_only_labels_of_the_window() {
-    for language in ["en", "de"] {
+    for language in Locale::ALL.map(Locale::code) {
         let messages = read_messages(language).messages;
         let labels: BTreeSet<&str> =
             messages.values().filter(|it| it.args.is_empty()).map(|it| it.text.as_str()).collect();

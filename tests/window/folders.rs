@@ -15,7 +15,7 @@ use muster_base::time::Timestamp;
 use muster_core::{
     navigation::screen::Screen,
     setup::add_folder::{AddFolder, FolderSetup},
-    text::i18n::LanguageSetting,
+    text::i18n::{LanguageSetting, Locale},
     use_case::UseCase as _,
 };
 use muster_sync::{
@@ -375,7 +375,7 @@ fn folders_fit_a_small_window_in_german() {
     let missing = FolderStatus { problem: Some(FolderProblem::Missing), ..shared_folder() };
     let [_, size] = SMALL_SIZES;
     let (mut window, _) = open_sized(team(|it| it.folders = vec![missing]), size);
-    window.state_mut().state_mut().settings.language = LanguageSetting::German;
+    window.state_mut().state_mut().settings.language = LanguageSetting::Chosen(Locale::German);
     open_workspace_on(&mut window, Screen::Collect);
     super::open_sync_dialog(&mut window);
     assert_fits(&window);

@@ -2,7 +2,10 @@
 
 use egui::{Event, Key, Modifiers};
 use egui_kittest::{Harness, kittest::Queryable as _};
-use muster_core::{navigation::screen::Screen, text::i18n::LanguageSetting};
+use muster_core::{
+    navigation::screen::Screen,
+    text::i18n::{LanguageSetting, Locale},
+};
 use muster_model::{
     control::{ReviewState, op::Secrecy},
     snapshot::{LaneAccess, LaneView},
@@ -139,7 +142,9 @@ fn the_note_is_in_sight_in_every_size_and_language() {
         let (mut window, _) = open_sized(with_others(Secrecy::Open).node_state(), size);
         open_workspace_on(&mut window, Screen::Collect);
         choose_for(&mut window, "Jonas Weber", "Interview them now");
-        for language in [LanguageSetting::English, LanguageSetting::German] {
+        for language in
+            [LanguageSetting::Chosen(Locale::English), LanguageSetting::Chosen(Locale::German)]
+        {
             window.state_mut().state_mut().settings.language = language;
             window.run();
             send_in_one_frame(&mut window, keys("a"));

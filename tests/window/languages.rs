@@ -47,7 +47,7 @@ fn the_language_is_switched_immediately_and_saved() {
     super::press_anywhere(&mut window, " von 6 Geräten");
     assert!(shows(&window, "2 Änderungen werden später gesendet"));
     super::press_key(&mut window, egui::Key::Escape);
-    assert_eq!(WindowSettings::read(&file).0.language, LanguageSetting::German);
+    assert_eq!(WindowSettings::read(&file).0.language, LanguageSetting::Chosen(Locale::German));
     go_to(&mut window, Screen::Settings);
     press(&mut window, "English");
     assert!(shows(&window, "Settings"));
@@ -65,9 +65,9 @@ fn frameworks_and_results_follow_the_language_of_the_window() {
     let dimension = &english.dimensions()[0].text;
     let tier = &english.pack().ladders[0].rungs[1].name;
     for (language, shown_framework) in [
-        (LanguageSetting::German, &german),
-        (LanguageSetting::English, &english),
-        (LanguageSetting::German, &german),
+        (LanguageSetting::Chosen(Locale::German), &german),
+        (LanguageSetting::Chosen(Locale::English), &english),
+        (LanguageSetting::Chosen(Locale::German), &german),
     ] {
         window.state_mut().push_effect(Effect::ChangeSetting(SettingChange::Language(language)));
         for (screen, text) in [
@@ -264,7 +264,7 @@ fn the_default_language_is_english() {
 #[test]
 fn a_long_title_does_not_overlap_the_buttons_beside_it() {
     let (mut window, _) = open_sized(fake_node::several_workspaces(), egui::vec2(640.0, 480.0));
-    window.state_mut().state_mut().settings.language = LanguageSetting::German;
+    window.state_mut().state_mut().settings.language = LanguageSetting::Chosen(Locale::German);
     go_to(&mut window, Screen::Home);
     // The sidebar has the same word in smaller letters.
     let rects = window.query_all_by_label("Start").map(|it| it.rect());

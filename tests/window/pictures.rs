@@ -4,7 +4,10 @@ use std::{env, path::Path};
 
 use egui::{Shape, Vec2, epaint::ClippedShape, vec2};
 use egui_kittest::Harness;
-use muster_core::{navigation::screen::Screen, text::i18n::LanguageSetting};
+use muster_core::{
+    navigation::screen::Screen,
+    text::i18n::{LanguageSetting, Locale},
+};
 use muster_model::control::{ReviewState, op::Secrecy};
 use muster_sync::node::state::delivery::DeliveryStage;
 use muster_window::{
@@ -134,8 +137,11 @@ fn the_dialog_that_adds_people_looks_as_in_its_pictures() {
     };
     let narrow = vec2(720.0, 640.0);
     check_windows(vec![
-        ("add-people".to_owned(), open(DEFAULT_SIZE, LanguageSetting::English)),
-        ("add-people-narrow-german".to_owned(), open(narrow, LanguageSetting::German)),
+        ("add-people".to_owned(), open(DEFAULT_SIZE, LanguageSetting::Chosen(Locale::English))),
+        (
+            "add-people-narrow-german".to_owned(),
+            open(narrow, LanguageSetting::Chosen(Locale::German)),
+        ),
     ]);
 }
 
@@ -154,7 +160,7 @@ fn the_files_of_a_package_look_as_in_their_pictures() {
     };
     let narrow = open(vec2(720.0, 640.0), |it| {
         it.appearance = Appearance::Dark;
-        it.language = LanguageSetting::German;
+        it.language = LanguageSetting::Chosen(Locale::German);
     });
     check_windows(Some(("package-narrow-dark-german".to_owned(), narrow)));
     check_windows(Some(("package".to_owned(), open(DEFAULT_SIZE, |_| {}))));

@@ -37,7 +37,7 @@ pub(super) fn answer_rows(record: &RecordFacts) -> Vec<Vec<String>> {
 
 /// Returns the language of the report, as the language of sheets that can be imported again.
 pub(super) fn sheet_language() -> SheetLanguage {
-    SheetLanguage::from_code(i18n::current_locale().code())
+    SheetLanguage(i18n::current_locale())
 }
 
 fn answer_row(

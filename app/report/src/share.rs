@@ -131,7 +131,8 @@ impl UseCase for ShareReport {
         }
         let languages = &self.framework.pack().languages;
         let wanted = self.options.language;
-        if wanted == Locale::German && !languages.iter().any(|it| it == wanted.code()) {
+        let is_english = wanted.code() == Locale::English.code();
+        if !is_english && !languages.iter().any(|it| it == wanted.code()) {
             doubts.push(Doubt::note(tr!("report-note-untranslated"), ""));
         }
         if is_record {

@@ -10,7 +10,7 @@ use std::{
     path::{Component, Path, PathBuf},
 };
 
-use muster_base::ids::WorkspaceId;
+use muster_base::{ids::WorkspaceId, language::COMMON_WORDS};
 use muster_sync::transport::folder;
 
 const ONEDRIVE: &str = "OneDrive";
@@ -24,15 +24,11 @@ const ONEDRIVE_VARIABLES: [&str; 3] = ["OneDriveCommercial", "OneDriveConsumer",
 
 /// Names of root folders in lower case, with their service. An account may follow, as in `OneDrive - Harbour`,
 /// `OneDrive-Personal` or `Dropbox (Harbour)`.
-const ROOT_NAMES: [(&str, &str); 16] = [
+const ROOT_NAMES: [(&str, &str); 12] = [
     ("onedrive", ONEDRIVE),
     ("dropbox", DROPBOX),
     ("google drive", GOOGLE_DRIVE),
     ("googledrive", GOOGLE_DRIVE),
-    ("my drive", GOOGLE_DRIVE),
-    ("meine ablage", GOOGLE_DRIVE),
-    ("shared drives", GOOGLE_DRIVE),
-    ("geteilte ablagen", GOOGLE_DRIVE),
     ("iclouddrive", ICLOUD),
     ("icloud drive", ICLOUD),
     ("com~apple~clouddocs", ICLOUD),
@@ -43,8 +39,6 @@ const ROOT_NAMES: [(&str, &str); 16] = [
     ("proton drive", "Proton Drive"),
 ];
 
-/// Names of the user's own files in Google Drive. The folder above them can't be written.
-const OWN_GOOGLE_FILES: [&str; 2] = ["My Drive", "Meine Ablage"];
 /// Most entries of one folder that are examined.
 const MAX_ENTRIES: usize = 500;
 
@@ -147,7 +141,8 @@ fn sharepoint_root(onedrive: &Path) -> Option<PathBuf> {
 
 /// Returns the folder of a service that takes new files, if it exists.
 fn writable_part(folder: CloudFolder) -> Option<CloudFolder> {
-    let mut own_files = OWN_GOOGLE_FILES.iter().map(|it| folder.path.join(it));
+    // The folder above the user's own files in Google Drive can't be written.
+    let mut own_files = COMMON_WORDS.own_google_files.iter().map(|it| folder.path.join(it));
     let path = if folder.service == GOOGLE_DRIVE { own_files.find(|it| it.is_dir()) } else { None };
     let path = path.unwrap_or(folder.path);
     path.is_dir().then_some(CloudFolder { service: folder.service, path })
@@ -162,8 +157,14 @@ fn service_by_name(folder: &Path) -> Option<&'static str> {
             || [" - ", " ("].iter().any(|it| rest.starts_with(it))
             || (is_on_macos && rest.starts_with('-'))
     };
-    let mut roots = ROOT_NAMES.iter();
-    roots.find(|(root, _)| name.strip_prefix(root).is_some_and(is_account)).map(|&(_, name)| name)
+    // Google Drive translates the names of its folders.
+    let google_files =
+        COMMON_WORDS.own_google_files.iter().chain(&COMMON_WORDS.shared_google_files);
+    let is_root = |root: &str| name.strip_prefix(root).is_some_and(is_account);
+    if google_files.map(|it| it.to_lowercase()).any(|it| is_root(&it)) {
+        return Some(GOOGLE_DRIVE);
+    }
+    ROOT_NAMES.iter().find(|(root, _)| is_root(root)).map(|&(_, service)| service)
 }
 
 fn service_by_marker(folder: &Path) -> Option<&'static str> {

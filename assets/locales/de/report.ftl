@@ -68,4 +68,4 @@ report-check-ask-again = Verlassen Sie sich nicht darauf, und bitten Sie den Aus
 report-preview-previous = Zurück
 report-preview-next = Weiter
 report-preview-design = Die Vorschau zeigt nicht das Design Ihrer Vorlage.
-report-note-untranslated = Dieses Rahmenwerk hat keine deutschen Texte; Themen und Empfehlungen bleiben unübersetzt
+report-note-untranslated = Dieses Rahmenwerk hat keine Texte in der gewählten Sprache; Themen und Empfehlungen bleiben unübersetzt

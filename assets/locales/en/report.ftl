@@ -68,4 +68,4 @@ report-check-ask-again = Don't rely on it, and ask the issuer for the original. 
 report-preview-previous = Previous
 report-preview-next = Next
 report-preview-design = The preview doesn't show the design of your template.
-report-note-untranslated = This framework has no German texts, so its subjects and advice stay as they are
+report-note-untranslated = This framework has no texts in the chosen language, so its subjects and advice stay as they are

@@ -5,6 +5,7 @@
 pub mod derived;
 pub mod exact;
 pub mod ids;
+pub mod language;
 pub mod map_diff;
 pub mod money;
 pub mod names;

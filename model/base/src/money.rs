@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
-use crate::exact::Exact;
+use crate::{exact::Exact, language::COMMON_WORDS};
 
 /// Codes of ISO 4217 that can be typed. Other words, such as “Mio”, must not pass as a currency. Currencies with three
 /// decimals are left out.
@@ -100,7 +100,10 @@ impl Money {
         group_mark: char,
         default: Option<&Currency>,
     ) -> Result<Self, AmountError> {
-        let text = text.replace("Euro", "EUR").replace("euros", "EUR").replace("euro", "EUR");
+        let mut text = text.to_owned();
+        for word in &COMMON_WORDS.euro {
+            text = text.replace(word, "EUR");
+        }
         let number = text.trim_end_matches(|it: char| !it.is_ascii_digit());
         let rest = text.strip_prefix(number).unwrap_or_default();
         let rest = rest.strip_prefix(",-").unwrap_or(rest);

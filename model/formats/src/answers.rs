@@ -65,13 +65,10 @@ use crate::{
         fault::{ImportFault, ImportHint},
     },
     questions::unsupported,
-    table::{self, SourceTable, TableRow},
+    table::{self, SourceTable, TableRow, vocabulary::WORDS},
 };
 
-/// The headings of the tab with all questions in Muster's report, in both languages.
-const REPORT_HEADINGS: &str =
-    "questiontextdimensionscorelevelreached fragetextdimensionwerterreichterreifegrad";
-/// The columns of that tab with the exact score and with the name of the level.
+/// The columns with the exact score and the name of the level, in the questions of Muster's report.
 const REPORT_SCORE: usize = 2;
 const REPORT_LEVEL: usize = 3;
 /// Most rows of a table that brings questions or actions.
@@ -126,7 +123,8 @@ impl TableFile {
     /// Refuses a file in which every tab is too long, because trying frameworks on it is slow. Only the answers of
     /// several people need that many rows.
     fn check_length(&self) -> Result<(), ImportError> {
-        let names_people = |it: &String| people::asks_for_name(it) || has_word(it, columns::PERSON);
+        let names_people =
+            |it: &String| people::asks_for_name(it) || has_word(it, WORDS.respondent);
         let is_too_long = |tab: usize| {
             self.rows(tab).len() > MAX_ITEMS + table::MAX_TITLE_ROWS
                 && !self.first_rows(tab).flat_map(|(_, cells)| cells).any(names_people)
@@ -264,7 +262,7 @@ impl TableFile {
 }
 
 fn is_report(headings: &[String]) -> bool {
-    is_one_of(&headings.concat(), REPORT_HEADINGS)
+    is_one_of(&headings.concat(), WORDS.report_headings)
 }
 
 /// Fills the empty score of “Not applicable” or “Done” with these words, and removes a remark such as “No answer”.

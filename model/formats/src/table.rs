@@ -5,6 +5,7 @@ pub(crate) mod cell_values;
 pub(crate) mod day;
 pub(crate) mod delimited;
 pub(crate) mod level_heading;
+pub(crate) mod vocabulary;
 pub(crate) mod workbook;
 
 use rust_xlsxwriter::row_col_to_cell;

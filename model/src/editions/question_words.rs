@@ -14,6 +14,8 @@ const MIN_PAIR_SIMILARITY: u32 = 500;
 const CONTAINED_SIMILARITY: u32 = 800;
 
 /// Common words in English, German and French that are ignored. “Not” isn't included, because it changes the meaning.
+///
+/// They aren't in `assets/locales`: a new translation must not change which questions are matched.
 const STOP_WORDS: &str = " a an the is are be been was were do does did has have had can could will would should shall may \
     might must of in on at to for from by with and or if it its this that these those there their they you your we our \
     us who what which when where how any all every as into than then so such per via also der die das den dem des ein eine einen \

@@ -7,19 +7,13 @@ use std::{
     sync::LazyLock,
 };
 
-use muster_base::ids::NodeId;
+use muster_base::{ids::NodeId, language::COMMON_WORDS};
 use muster_scoring::framework::Framework;
 use serde::Deserialize;
 
 /// Ids of dimensions, topics or questions, separated by spaces, by framework and area.
 static LISTS: LazyLock<BTreeMap<&str, BTreeMap<Area, &str>>> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../../../assets/asking/areas.json")).unwrap_or_default()
-});
-
-/// Words in English and German job titles. One that ends in `*` may go on, and `+` joins words that must all occur.
-/// The first entry that fits is taken. The last has the titles without an area.
-static TITLE_WORDS: LazyLock<Vec<(Option<Area>, &str)>> = LazyLock::new(|| {
-    serde_json::from_str(include_str!("../../../assets/asking/titles.json")).unwrap_or_default()
 });
 
 /// A field of work.
@@ -50,8 +44,8 @@ impl Area {
 
     /// Returns the area that a title such as “Head of Finance” suggests.
     pub fn of_title(title: &str) -> Option<Self> {
-        let (area, _) = TITLE_WORDS.iter().find(|(_, words)| has_any_word(title, words))?;
-        *area
+        let (area, _) = title_words().into_iter().find(|(_, words)| has_any_word(title, words))?;
+        area
     }
 
     /// Returns the nodes that people in this area can judge; none if `framework` has no list for it.
@@ -63,7 +57,20 @@ impl Area {
 
 /// Returns whether `text` looks like a job title, with or without an area.
 pub fn is_job_title(text: &str) -> bool {
-    TITLE_WORDS.iter().any(|(_, words)| has_any_word(text, words))
+    title_words().iter().any(|(_, words)| has_any_word(text, words))
+}
+
+/// Returns the words in the job titles of each area. The first entry that fits is taken.
+fn title_words() -> [(Option<Area>, &'static str); 7] {
+    [
+        (Some(Area::Security), COMMON_WORDS.security_titles),
+        (Some(Area::It), COMMON_WORDS.it_titles),
+        (Some(Area::Finance), COMMON_WORDS.finance_titles),
+        (Some(Area::Hr), COMMON_WORDS.hr_titles),
+        (Some(Area::Facilities), COMMON_WORDS.facilities_titles),
+        (Some(Area::Management), COMMON_WORDS.management_titles),
+        (None, COMMON_WORDS.other_titles),
+    ]
 }
 
 fn has_any_word(title: &str, patterns: &str) -> bool {

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use muster_base::language::Locale;
+
 use super::{find_files, read_messages, root};
 use crate::support::devices::Device;
 
@@ -51,7 +53,7 @@ fn retired_words_are_told_from_similar_ones() {
 
 #[test]
 fn no_message_has_a_retired_word() {
-    let messages = ["en", "de"].into_iter().flat_map(|it| read_messages(it).messages);
+    let messages = Locale::ALL.into_iter().flat_map(|it| read_messages(it.code()).messages);
     assert_current(messages.map(|(key, it)| (key, it.text)));
 }
 

@@ -2,6 +2,7 @@
 
 use muster_base::{
     ids::{Name, NodeId},
+    language::COMMON_WORDS,
     time::Date,
 };
 use muster_model::{
@@ -195,7 +196,10 @@ impl Wording<'_> {
         let title = self.title();
         let is_silenced = question.is_some_and(|it| self.list.is_silenced(&it.id));
         let fix = if self.has_recovered() && finding.title.is_empty() {
-            tr!("plan-confirm-fixed", title = title.trim_matches(['“', '”', '„']))
+            tr!(
+                "plan-confirm-fixed",
+                title = title.trim_matches(COMMON_WORDS.quotation_marks.as_slice())
+            )
         } else if next_step.is_empty() {
             tr!("plan-fix-finding", title = &title)
         } else {

@@ -1,5 +1,7 @@
 //! Short guides in Markdown, one for each kind of user. The window shows them behind `?`.
 
+use muster_base::include_languages;
+
 use crate::text::i18n::Locale;
 
 /// A guide, named after its reader or their task.
@@ -45,21 +47,19 @@ pub struct GuideBody {
 
 /// Returns the files of a guide in the language `$locale`. A guide that is `text_only` has no picture.
 macro_rules! guide_files {
-    (at $folder:literal, $name:literal) => {
+    ($locale:expr, $name:literal) => {{
+        let pictures: [&[u8]; Locale::COUNT] =
+            include_languages!(include_bytes, "../../../../assets/guides", concat!($name, ".png"));
         GuideFiles {
-            picture: Some(include_bytes!(concat!($folder, $name, ".png"))),
-            ..guide_files!(at $folder, $name, text_only)
+            picture: Some($locale.pick(pictures)),
+            ..guide_files!($locale, $name, text_only)
         }
-    };
-    (at $folder:literal, $name:literal, text_only) => {
-        GuideFiles { markdown: include_str!(concat!($folder, $name, ".md")), picture: None }
-    };
-    ($locale:expr, $($guide:tt)+) => {
-        match $locale {
-            Locale::English | Locale::Pseudo => guide_files!(at "../../../../assets/guides/en/", $($guide)+),
-            Locale::German => guide_files!(at "../../../../assets/guides/de/", $($guide)+),
-        }
-    };
+    }};
+    ($locale:expr, $name:literal, text_only) => {{
+        let texts =
+            include_languages!(include_str, "../../../../assets/guides", concat!($name, ".md"));
+        GuideFiles { markdown: $locale.pick(texts), picture: None }
+    }};
 }
 
 impl Guide {
@@ -133,7 +133,7 @@ mod tests {
     #[test]
     fn each_guide_is_short_and_has_numbered_steps() {
         for guide in Guide::ALL {
-            for locale in [Locale::English, Locale::German] {
+            for locale in Locale::ALL {
                 let name = guide.name();
                 assert!(guide.files(locale).markdown.starts_with("# "), "{name}");
                 let pages = if guide == Guide::Exercise { 3 } else { 1 };

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_base::{
     ids::{ActionId, MemberId, NodeId},
+    language::{COMMON_WORDS, is_listed},
     names::{is_reserved_name, is_same_name},
     time::Date,
 };
@@ -70,8 +71,7 @@ pub fn find_owner(workspace: &Workspace, plan: Option<&ActionPlan>, name: &str) 
         found = shortened;
     }
     let word = name.trim().to_lowercase();
-    // Not translated: a word in files.
-    if found.is_empty() && (is_reserved_name(&word) || word == "ich") {
+    if found.is_empty() && (is_reserved_name(&word) || is_listed(&word, COMMON_WORDS.myself)) {
         found.extend(workspace.own_member().map(|it| ActionAssignee::Member(it.id)));
     }
     match found.as_slice() {

@@ -2,7 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use muster_base::time::{Date, Timestamp};
+use muster_base::{
+    language::{COMMON_WORDS, is_listed},
+    time::{Date, Timestamp},
+};
 pub use muster_formats::parse_day;
 use muster_system::local_time;
 
@@ -50,13 +53,23 @@ pub fn format_span(from: Date, to: Date) -> String {
 pub fn parse_relative_day(text: &str, today: Date) -> Option<Date> {
     let lower = text.trim().to_lowercase();
     let parts: Vec<&str> = lower.split_whitespace().collect();
-    // Not translated: days are accepted in every language.
     match parts.as_slice() {
-        ["today" | "heute"] => Some(today),
-        ["tomorrow" | "morgen"] => Some(Date::of_days(today.days_since_epoch() + 1)),
-        ["yesterday" | "gestern"] => Some(Date::of_days(today.days_since_epoch() - 1)),
-        ["in", n, unit] => add_units(today, parse_count(n)?, unit),
-        [n, unit, "ago"] | ["vor", n, unit] => add_units(today, -parse_count(n)?, unit),
+        [word] if is_listed(word, COMMON_WORDS.today) => Some(today),
+        [word] if is_listed(word, COMMON_WORDS.tomorrow) => {
+            Some(Date::of_days(today.days_since_epoch() + 1))
+        }
+        [word] if is_listed(word, COMMON_WORDS.yesterday) => {
+            Some(Date::of_days(today.days_since_epoch() - 1))
+        }
+        [word, n, unit] if is_listed(word, COMMON_WORDS.before_future_span) => {
+            add_units(today, parse_count(n)?, unit)
+        }
+        [n, unit, word] if is_listed(word, COMMON_WORDS.after_past_span) => {
+            add_units(today, -parse_count(n)?, unit)
+        }
+        [word, n, unit] if is_listed(word, COMMON_WORDS.before_past_span) => {
+            add_units(today, -parse_count(n)?, unit)
+        }
         [month, year] if year.len() == 4 && month.chars().all(char::is_alphabetic) => {
             (28..=31).rev().find_map(|day| parse_day(&format!("{day} {text}")))
         }
@@ -87,30 +100,27 @@ fn parse_without_year(text: &str, range: &RangeInclusive<Date>) -> Option<Date> 
 
 /// Parses a month, a quarter, a half-year or a year, and returns its last day. `mid March` is the 15th.
 fn parse_period_end(text: &str, today: Date) -> Option<Date> {
-    // Not translated: days are accepted in every language.
-    const FILLERS: [&str; 10] = ["by", "in", "the", "end", "of", "bis", "im", "zum", "ende", "des"];
     let lower = text.to_lowercase();
     let mut words: Vec<&str> = lower.split(|it: char| !it.is_alphanumeric()).collect();
     words.retain(|it| !it.is_empty());
-    let has_end = words.iter().any(|it| matches!(*it, "end" | "ende"));
-    words.retain(|it| !FILLERS.contains(it));
+    let has_end = words.iter().any(|it| is_listed(it, COMMON_WORDS.end));
+    words.retain(|it| !is_listed(it, COMMON_WORDS.period_fillers));
     let is_year = |it: &mut &str| it.len() == 4 && it.bytes().all(|byte| byte.is_ascii_digit());
     let years: Vec<&str> = words.extract_if(.., is_year).collect();
     let (this_year, this_month, _) = today.parts();
     let (month, day) = match words[..] {
-        [] | ["year" | "jahres" | "jahr"] if has_end && words.len() + years.len() > 0 => (12, 31),
-        ["month" | "monats" | "monat"] if has_end => (this_month, 31),
-        ["monatsende"] => (this_month, 31),
-        ["mid" | "middle" | "mitte", name] => (find_month(name)?, 15),
-        [number @ ("1" | "2" | "3" | "4"), "quartal"]
-        | ["quarter" | "quartal", number @ ("1" | "2" | "3" | "4")] => {
-            (number.parse::<u8>().ok()? * 3, 31)
+        [] if has_end && !years.is_empty() => (12, 31),
+        [word] if has_end && is_listed(word, COMMON_WORDS.year) => (12, 31),
+        [word] if has_end && is_listed(word, COMMON_WORDS.month) => (this_month, 31),
+        [word] if is_listed(word, COMMON_WORDS.end_of_month) => (this_month, 31),
+        [word, name] if is_listed(word, COMMON_WORDS.middle) => (find_month(name)?, 15),
+        [number, word] if is_listed(word, COMMON_WORDS.quarter_after_number) => {
+            (end_of_quarter(number)?, 31)
         }
-        ["q1"] => (3, 31),
-        ["q2" | "h1"] => (6, 31),
-        ["q3"] => (9, 31),
-        ["q4" | "h2" | "jahresende"] => (12, 31),
-        [name] => (find_month(name)?, 31),
+        [word, number] if is_listed(word, COMMON_WORDS.quarter_before_number) => {
+            (end_of_quarter(number)?, 31)
+        }
+        [name] => (find_period(name).or_else(|| find_month(name))?, 31),
         _ => return None,
     };
     let last_day_in = |year| (1..=day).rev().find_map(|it| Date::new(year, month, it));
@@ -123,13 +133,32 @@ fn parse_period_end(text: &str, today: Date) -> Option<Date> {
     }
 }
 
-/// Returns the number of the month whose English or German name begins with `word`, which is in lower case.
+/// Returns the last month of the quarter with this `number`.
+fn end_of_quarter(number: &str) -> Option<u8> {
+    match number {
+        "1" => Some(3),
+        "2" => Some(6),
+        "3" => Some(9),
+        "4" => Some(12),
+        _ => None,
+    }
+}
+
+/// Returns the last month of a period such as `q2`.
+fn find_period(word: &str) -> Option<u8> {
+    COMMON_WORDS.periods.iter().find(|(_, names)| is_listed(word, names)).map(|(month, _)| *month)
+}
+
+/// Returns the number of the month whose name in any language begins with the lower-case `word`.
 fn find_month(word: &str) -> Option<u8> {
     if word.chars().count() < 3 {
         return None;
     }
-    let word = word.replace("ae", "ä");
-    [Locale::English, Locale::German].into_iter().find_map(|locale| {
+    let mut word = word.to_owned();
+    for (letter, plain) in &COMMON_WORDS.plain_spellings {
+        word = word.replace(plain, letter);
+    }
+    Locale::ALL.into_iter().find_map(|locale| {
         let names = with_locale(locale, || tr!("labels-months").to_lowercase());
         names.split(' ').zip(1..).find(|(name, _)| name.starts_with(&word)).map(|(_, it)| it)
     })
@@ -156,12 +185,15 @@ fn parse_count(text: &str) -> Option<i64> {
 
 /// Returns the day that is `n` days, weeks or months after `from`.
 fn add_units(from: Date, n: i64, unit: &str) -> Option<Date> {
-    // Not translated: days are accepted in every language.
-    match unit.get(..3)? {
-        "day" | "tag" => Some(Date::of_days(from.days_since_epoch() + n)),
-        "wee" | "woc" => Some(Date::of_days(from.days_since_epoch() + 7 * n)),
-        "mon" => from.plus_months(n),
-        _ => None,
+    let is_unit = |starts: &str| starts.split(' ').any(|it| unit.starts_with(it));
+    if is_unit(COMMON_WORDS.days_start) {
+        Some(Date::of_days(from.days_since_epoch() + n))
+    } else if is_unit(COMMON_WORDS.weeks_start) {
+        Some(Date::of_days(from.days_since_epoch() + 7 * n))
+    } else if is_unit(COMMON_WORDS.months_start) {
+        from.plus_months(n)
+    } else {
+        None
     }
 }
 

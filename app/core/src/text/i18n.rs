@@ -1,8 +1,8 @@
 //! Translations of the texts of window and reports: `tr!` returns a message in the current language.
 //!
 //! Messages are Fluent files in `assets/locales`, one per area. Each key begins with the name of its file. English is
-//! complete, and is the fallback for messages that another language lacks. Only the area `errors` has no English file:
-//! see `tr_or!`.
+//! complete, and is the fallback for messages that another language lacks. Only the area `errors` has no English
+//! messages: see `tr_or!`.
 //! A test checks that each key in the sources exists in every
 //! language with the same arguments, and that each message is used.
 //!
@@ -19,20 +19,22 @@ mod locale;
 use std::{
     cell::Cell,
     fmt::Display,
-    sync::atomic::{AtomicU8, Ordering},
+    sync::atomic::{AtomicUsize, Ordering},
 };
 
 use fluent_bundle::FluentArgs;
 pub use fluent_bundle::FluentValue as Arg;
+pub use muster_base::language::Locale;
 
 use catalog::MessageCatalog;
-pub use locale::{LanguageSetting, Locale, SystemLocale};
+pub use locale::{LanguageSetting, SystemLocale};
 
 thread_local! {
     static THREAD_LOCALE: Cell<Option<Locale>> = const { Cell::new(None) };
 }
 
-static GLOBAL_LOCALE: AtomicU8 = AtomicU8::new(0);
+/// Position in [`Locale::ALL`]. The pseudo locale comes after its end.
+static GLOBAL_LOCALE: AtomicUsize = AtomicUsize::new(0);
 
 /// Returns a message in the current language: `tr!("home-title")` is a `&'static str`, formatted once;
 /// `tr!("bundles-n-people", n = 3)` is a `String`.
@@ -63,9 +65,10 @@ pub use tr_or;
 
 /// Returns the current language of this thread.
 pub fn current_locale() -> Locale {
-    THREAD_LOCALE
-        .get()
-        .unwrap_or_else(|| Locale::from_number(GLOBAL_LOCALE.load(Ordering::Relaxed)))
+    THREAD_LOCALE.get().unwrap_or_else(|| {
+        let position = GLOBAL_LOCALE.load(Ordering::Relaxed);
+        Locale::ALL.get(position).copied().unwrap_or(Locale::Pseudo)
+    })
 }
 
 /// Runs `work` with `locale` as the language of this thread.
@@ -81,7 +84,7 @@ pub fn in_english<R>(work: impl FnOnce() -> R) -> R {
 
 /// Sets the language of all threads that don't set their own. Only the window uses this.
 pub fn set_locale(locale: Locale) {
-    GLOBAL_LOCALE.store(locale.to_number(), Ordering::Relaxed);
+    GLOBAL_LOCALE.store(locale as usize, Ordering::Relaxed);
 }
 
 /// Restores the previous language when it is dropped, also after a panic.
@@ -121,10 +124,7 @@ pub fn translated_or<const N: usize>(
 
 /// Writes the decimal point of `text` as the current language does: a comma in German.
 pub fn format_decimal(text: &str) -> String {
-    match current_locale() {
-        Locale::English | Locale::Pseudo => text.to_owned(),
-        Locale::German => text.replace('.', ","),
-    }
+    text.replace('.', &current_locale().conventions().decimal_mark.to_string())
 }
 
 #[cfg(test)]

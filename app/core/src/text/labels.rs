@@ -38,7 +38,7 @@ use muster_scoring::{
 use muster_system::local_time;
 
 use crate::text::{
-    i18n::{self, Locale, tr},
+    i18n::{self, tr},
     recording,
 };
 
@@ -179,15 +179,12 @@ pub fn capitalize(text: &str) -> String {
 
 /// Returns `text` for the middle of a sentence, with a lower-case first letter if the language requires it.
 pub fn lower_first(text: &str) -> String {
-    match i18n::current_locale() {
-        Locale::English | Locale::Pseudo => {
-            let mut characters = text.chars();
-            characters
-                .next()
-                .map_or_else(String::new, |it| it.to_lowercase().chain(characters).collect())
-        }
-        Locale::German => text.to_owned(),
+    // The first word may be a noun.
+    if i18n::current_locale().conventions().capitalizes_nouns {
+        return text.to_owned();
     }
+    let mut characters = text.chars();
+    characters.next().map_or_else(String::new, |it| it.to_lowercase().chain(characters).collect())
 }
 
 /// Returns the label for a role.

@@ -1,10 +1,13 @@
 //! Amounts of money as users read and type them.
 
-use muster_base::money::{AmountError, CostTotal, Currency, Money};
+use muster_base::{
+    language::Conventions,
+    money::{AmountError, CostTotal, Currency, Money},
+};
 
 use muster_model::content::action::ActionPlan;
 
-use super::i18n::{self, Locale, tr};
+use super::i18n::{self, tr};
 
 /// Currencies other than the euro, with the regions that use them.
 const REGIONS: [(&str, &str); 22] = [
@@ -53,14 +56,9 @@ fn currency_of_locale(locale: &str) -> Option<Currency> {
     Currency::try_from(listed.map_or("EUR", |(code, _)| code).to_owned()).ok()
 }
 
-/// Returns the marks that separate thousands and decimals in the current language.
-fn marks() -> (char, char) {
-    if i18n::current_locale() == Locale::German { ('.', ',') } else { (',', '.') }
-}
-
 /// Formats an amount: `€3,000`, or `3.000 €`.
 pub fn format_money(money: &Money) -> String {
-    let (group_mark, decimal_mark) = marks();
+    let Conventions { group_mark, decimal_mark, .. } = *i18n::current_locale().conventions();
     let mut number = (money.cents / 100).to_string();
     for at in (1..number.len().saturating_sub(2)).rev().step_by(3) {
         number.insert(at, group_mark);
@@ -99,7 +97,8 @@ pub fn parse_typed_money(text: &str, default: Option<&Currency>) -> Result<Optio
     if text.is_empty() {
         return Ok(None);
     }
-    Money::parse_informal(text, marks().0, default).map(Some).map_err(|err| match err {
+    let group_mark = i18n::current_locale().conventions().group_mark;
+    Money::parse_informal(text, group_mark, default).map(Some).map_err(|err| match err {
         AmountError::Unreadable => tr!("plan-amount-unreadable", text = text),
         AmountError::Ambiguous => tr!("plan-amount-ambiguous", text = text),
         AmountError::NoCurrency => tr!("plan-amount-no-currency", text = text),
@@ -109,6 +108,7 @@ pub fn parse_typed_money(text: &str, default: Option<&Currency>) -> Result<Optio
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::text::i18n::Locale;
 
     #[test]
     fn the_region_decides_the_currency_and_not_the_language() {

@@ -50,12 +50,14 @@ pub fn translate_workspace(
 
 /// Translates the name that stands in for erased members, also in signed reviews. Its number stays.
 fn translate_erased_names(workspace: &mut Workspace, language: &str) {
-    let locale = if language == Locale::German.code() { Locale::German } else { Locale::English };
-    let [german, wanted] =
-        [Locale::German, locale].map(|it| with_locale(it, || tr!("notes-former")));
+    let name_in = |locale| with_locale(locale, || tr!("notes-former"));
+    let wanted = name_in(Locale::from_code(language).unwrap_or(Locale::English));
     for member in workspace.members.values_mut().filter(|it| it.is_erased) {
         // A report may be made from a workspace that is translated already.
-        member.name = member.name.replace(german, wanted).replace(ERASED_NAME, wanted);
+        for locale in Locale::ALL.into_iter().filter(|it| *it != Locale::English) {
+            member.name = member.name.replace(name_in(locale), wanted);
+        }
+        member.name = member.name.replace(ERASED_NAME, wanted);
         for review in workspace.reviews.values_mut() {
             let fixed = review.fixed_names.as_ref().and_then(|it| it.people.get(&member.id));
             if fixed.is_some_and(|it| *it != member.name)

@@ -1,6 +1,6 @@
 //! Reads names, email addresses and job titles from a list that was typed, or pasted from a mail program or a spreadsheet.
 
-use muster_base::names::is_same_name;
+use muster_base::{language::COMMON_WORDS, names::is_same_name};
 use muster_core::people::add_people::ListedPerson;
 use muster_model::{
     content::edit::Contact,
@@ -182,7 +182,8 @@ fn find_name_columns(heading: &[&str], rows: &[Vec<&str>]) -> Vec<usize> {
             .filter(|it| address_in(it).and_then(initial) == initial(cell(it, column)))
             .count()
     };
-    let is_first_name = ["first", "given", "vor"]
+    let is_first_name = COMMON_WORDS
+        .first_name_starts
         .iter()
         .any(|it| cell(heading, second).to_lowercase().starts_with(it));
     if is_first_name || votes(second) > votes(first) {

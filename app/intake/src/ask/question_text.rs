@@ -18,9 +18,6 @@ use muster_scoring::{
 
 use crate::mail::reply::{AnswerForm, AskedLevel, AskedQuestion, AskedQuestions};
 
-/// Languages in which mails are written.
-const LANGUAGES: [Locale; 2] = [Locale::English, Locale::German];
-
 /// Maximum length of the title in an answer line, in characters. Mail programs would wrap a longer line.
 const MAX_PROMPT_TITLE: usize = 48;
 /// The same for name and title together, if last time's level follows them.
@@ -179,7 +176,7 @@ pub(crate) fn standing_line(
 }
 
 /// Returns all lines that [`last_answer_line`], [`standing_line`] and [`legend`] can return, in every language.
-/// `translated` has the framework in each of [`LANGUAGES`].
+/// `translated` has the framework in each of [`Locale::ALL`].
 fn level_lines(translated: &[Arc<Framework>]) -> BTreeSet<String> {
     let lines_of = |framework: &Framework| {
         let lines = framework.questions().into_iter().flat_map(|question| {
@@ -198,7 +195,7 @@ fn level_lines(translated: &[Arc<Framework>]) -> BTreeSet<String> {
         });
         lines.collect::<BTreeSet<String>>()
     };
-    let languages = LANGUAGES.iter().zip(translated);
+    let languages = Locale::ALL.iter().zip(translated);
     languages.flat_map(|(locale, framework)| with_locale(*locale, || lines_of(framework))).collect()
 }
 
@@ -212,12 +209,12 @@ pub(crate) fn prepare_questions_with(
     framework: &Arc<Framework>,
     own_texts: &[String],
 ) -> AskedQuestions {
-    let translated = LANGUAGES.map(|it| framework.in_language(it.code()));
+    let translated = Locale::ALL.map(|it| framework.in_language(it.code()));
     let names = question_names(framework);
     let questions = framework.questions();
     let asked = questions.into_iter().map(|question| {
         let name = names.get(&question.id).copied().unwrap_or_default();
-        let texts = LANGUAGES.iter().zip(&translated).flat_map(|(locale, framework)| {
+        let texts = Locale::ALL.iter().zip(&translated).flat_map(|(locale, framework)| {
             with_locale(*locale, || question_lines(framework, question, name))
         });
         AskedQuestion {
@@ -232,7 +229,7 @@ pub(crate) fn prepare_questions_with(
     });
     let asked = asked.collect();
     let in_all_languages = |get_texts: fn() -> Vec<&'static str>| {
-        let all = LANGUAGES.iter().flat_map(move |it| with_locale(*it, get_texts));
+        let all = Locale::ALL.iter().flat_map(move |it| with_locale(*it, get_texts));
         all.map(str::to_owned).collect::<Vec<String>>()
     };
     let mut phrases = in_all_languages(|| {
@@ -251,7 +248,7 @@ pub(crate) fn prepare_questions_with(
             tr!("ask-repeat-sheet"),
         ]
     });
-    for language in LANGUAGES {
+    for language in Locale::ALL {
         phrases.extend(with_locale(language, || {
             [Secrecy::Open, Secrecy::Blind].map(promise::describe)
         }));
@@ -274,7 +271,7 @@ pub(crate) fn earlier_promises() -> [String; 2] {
 
 /// Returns each title that a request may give `question`, once.
 fn titles_of(question: &Node, translated: &[Arc<Framework>]) -> Vec<String> {
-    let titles = LANGUAGES.iter().zip(translated).flat_map(|(locale, it)| {
+    let titles = Locale::ALL.iter().zip(translated).flat_map(|(locale, it)| {
         let mut titles =
             vec![it.short_title(question).to_owned(), it.localized(&question.text).to_owned()];
         let levels = it.scale_of(question).into_iter().flat_map(|scale| &scale.options);

@@ -15,6 +15,7 @@ mod reply_line;
 mod request_words;
 mod statement;
 mod subjects;
+mod vocabulary;
 
 use crate::response::AnswerDoubt;
 use line_text::{LineText, OwnedLineText, words_of};

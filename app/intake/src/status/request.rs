@@ -98,10 +98,7 @@ pub(crate) fn list_overdue_lines(workspace: &Workspace) -> impl Iterator<Item = 
         .flat_map(|it| &it.history)
         .filter_map(|step| {
             let ActionEntry::Title(title) = &step.written.entry else { return None };
-            Some(
-                [Locale::English, Locale::German]
-                    .map(|it| i18n::with_locale(it, || overdue_line(title))),
-            )
+            Some(Locale::ALL.map(|it| i18n::with_locale(it, || overdue_line(title))))
         })
         .flatten()
 }
@@ -140,7 +137,7 @@ pub(crate) fn quotes_request(text: &str) -> bool {
     // Mail programs break quoted lines, and put marks before them.
     let letters = |it: &str| it.chars().filter(|letter| letter.is_alphabetic()).collect::<String>();
     let text = letters(text);
-    [Locale::English, Locale::German].into_iter().any(|locale| {
+    Locale::ALL.into_iter().any(|locale| {
         let phrases = i18n::with_locale(locale, || {
             [tr!("status-mail-subject", organisation = ""), tr!("status-mail-how").to_owned()]
         });

@@ -1,6 +1,6 @@
 //! The parts of a Word file: its text, styles, pictures, headers and footers.
 
-use muster_core::text::i18n::{self, Locale};
+use muster_core::text::i18n;
 
 use super::markup::{Paragraph, Run, Style, WordTable};
 use crate::{
@@ -97,10 +97,7 @@ impl WordFile {
     /// Writes the archive. `date` is `YYYY-MM-DD`.
     pub(super) fn into_archive(mut self, title: &str, date: &str) -> Result<Vec<u8>, ReportError> {
         // Word chooses its dictionary by the region.
-        let language = match i18n::current_locale() {
-            Locale::English | Locale::Pseudo => "en-GB",
-            Locale::German => "de-DE",
-        };
+        let language = i18n::current_locale().conventions().tag;
         for (kind, template) in [
             ("styles", include_str!("../../../../assets/word/styles.xml")),
             ("numbering", include_str!("../../../../assets/word/numbering.xml")),

@@ -44,7 +44,7 @@ pub fn unused_placeholder(node_state: &NodeState) -> String {
 /// Returns whether `name` is a placeholder in any language, with or without a number after it.
 fn is_placeholder(name: &str, placeholder: fn() -> &'static str) -> bool {
     let name = name.trim_end_matches(|it: char| it.is_ascii_digit() || it == ' ');
-    [Locale::English, Locale::German].into_iter().any(|it| with_locale(it, placeholder) == name)
+    Locale::ALL.into_iter().any(|it| with_locale(it, placeholder) == name)
 }
 
 /// Returns whether both placeholders have been replaced.

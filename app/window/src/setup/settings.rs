@@ -8,7 +8,7 @@ pub(crate) mod support;
 use std::path::PathBuf;
 
 use egui::Ui;
-use muster_core::text::i18n::{LanguageSetting, tr};
+use muster_core::text::i18n::{LanguageSetting, Locale, tr};
 use muster_report::profile::ProfileFile;
 use muster_system::background::BackgroundState;
 
@@ -86,11 +86,8 @@ fn draw_row(ui: &mut Ui, label: &str, control: impl FnOnce(&mut Ui, &str)) {
 /// Draws the settings that have a few fixed values. Returns the user's change.
 fn draw_choices(ui: &mut Ui, settings: &WindowSettings) -> Option<SettingChange> {
     // Languages have their own names, so that users find theirs even if they can't read this page.
-    let languages = [
-        (LanguageSetting::System, tr!("settings-language-system")),
-        (LanguageSetting::English, tr!("settings-language-english")),
-        (LanguageSetting::German, tr!("settings-language-german")),
-    ];
+    let mut languages = vec![(LanguageSetting::System, tr!("settings-language-system"))];
+    languages.extend(Locale::ALL.map(|it| (LanguageSetting::Chosen(it), it.conventions().name)));
     let appearances = [
         (Appearance::System, tr!("settings-as-system")),
         (Appearance::Light, tr!("settings-light")),

@@ -30,24 +30,11 @@ use crate::table::{
     TableRow,
     cell::unguard_cell,
     cell_values::{self, Notation},
+    vocabulary::WORDS,
 };
 
 /// Most words of a heading that names a part of an action.
 const MAX_HEADING_WORDS: usize = 6;
-/// Words above the titles of actions.
-const ACTION: &str = "action actions task recommendation recommendations recommended remediation mitigation step steps empfehlung handlungsbedarf aufgabe aufgabenname";
-/// Further headings above the titles in a plan. Beside ratings, they name the question.
-const TITLE: &str = "title summary name measure initiative what was maßnahme zusammenfassung";
-const SUBJECT: &str = "node control controls question requirement practice frage anforderung";
-/// Cells which say that nothing is to be done.
-const NOTHING: &str = " none na no nil tbd nonerequired noneneeded notrequired notapplicable noaction noactionrequired noactionneeded maintain keine";
-/// The words for each of [`all_statuses`], without their spaces. The first is Muster's own.
-const STATUSES: [&str; 4] = [
-    "open new todo notstarted planned pending backlog zuerledigen neu geplant nichtbegonnen",
-    "inprogress started ongoing doing wip inbearbeitung inumsetzung begonnen läuft",
-    "done complete completed closed resolved fixed behoben abgeschlossen fertig",
-    "dropped cancelled canceled rejected declined duplicate duplikat cannotreproduce wontdo wontfix abgebrochen abgelehnt",
-];
 
 /// The part of an action that a column holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -115,7 +102,7 @@ pub fn all_statuses() -> [ActionState; 4] {
 fn propose_status(text: &str) -> StatusWord {
     let plain: String =
         words(&english_word(text.trim_matches(|it: char| !it.is_alphabetic()))).collect();
-    let found = STATUSES
+    let found = [WORDS.open, WORDS.in_progress, WORDS.done, WORDS.dropped]
         .into_iter()
         .zip(all_statuses())
         .find(|&(names, _)| is_one_of(&plain, names) && !text.contains('%'));
@@ -130,42 +117,19 @@ fn propose_status(text: &str) -> StatusWord {
 fn read_heading(heading: &str) -> Option<ActionColumn> {
     let is = |list| is_one_of(heading, list);
     let has = |list| has_word(heading, list);
-    let is_planned_day = has("target planned scheduled expected estimated remediation")
-        && has("date completion finish end quarter");
+    let is_planned_day = has(WORDS.planned_before_day) && has(WORDS.planned_day);
     let candidates = [
         (ActionColumn::Id, is("id")),
         (ActionColumn::Origin, is("origin")),
         (ActionColumn::OriginOf, is("originof")),
-        (ActionColumn::Resolution, is("resolution lösung")),
-        (
-            ActionColumn::Closed,
-            is(
-                "closed closedon completedon completiondate completeddate doneon resolved erledigtam",
-            ),
-        ),
-        (
-            ActionColumn::Due,
-            is_planned_day
-                || has(
-                    "due eta deadline timeline timeframe when termin frist wann fälligkeitsdatum",
-                ),
-        ),
-        (
-            ActionColumn::Owner,
-            has(
-                "owner assignee assigned responsible contact who zugewiesen zugewiesene bearbeiter verantwortlich wer",
-            ),
-        ),
-        (ActionColumn::Status, has("status") || is("state stand progress fortschritt")),
-        (ActionColumn::Cost, has("cost costs kosten")),
-        (
-            ActionColumn::Title,
-            has(ACTION) && !has("id priority effort type date phase test taken level tier"),
-        ),
-        (
-            ActionColumn::Description,
-            has("description") || is("notes details comment notizen bemerkung"),
-        ),
+        (ActionColumn::Resolution, is(WORDS.resolution)),
+        (ActionColumn::Closed, is(WORDS.closed_on)),
+        (ActionColumn::Due, is_planned_day || has(WORDS.due)),
+        (ActionColumn::Owner, has(WORDS.owner)),
+        (ActionColumn::Status, has(WORDS.status) || is(WORDS.status_heading)),
+        (ActionColumn::Cost, has(WORDS.cost)),
+        (ActionColumn::Title, has(WORDS.action) && !has(WORDS.not_action)),
+        (ActionColumn::Description, has(WORDS.action_description) || is(WORDS.action_notes)),
     ];
     candidates.into_iter().find(|&(_, fits)| fits).map(|(column, _)| column)
 }
@@ -188,11 +152,15 @@ impl AnswerTable {
             let is_qualified = all.iter().any(|&(other, exact)| {
                 self.qualifies(column, other) && read_heading(exact) == read_heading(heading)
             });
-            (!has_word(heading, ACTION), is_qualified || is_one_of(heading, "name"))
+            (
+                !has_word(heading, WORDS.action),
+                is_qualified || is_one_of(heading, WORDS.vague_action_title),
+            )
         });
         for &(column, heading) in &headings {
             let Some(part) = read_heading(heading)
-                .or((is_plan && is_one_of(heading, TITLE)).then_some(ActionColumn::Title))
+                .or((is_plan && is_one_of(heading, WORDS.action_title))
+                    .then_some(ActionColumn::Title))
             else {
                 continue;
             };
@@ -203,11 +171,11 @@ impl AnswerTable {
                 ActionColumn::Title if is_plan => self.has_words(column),
                 ActionColumn::Title => self.cells(column).any(|it| words(it).nth(2).is_some()),
                 ActionColumn::Owner | ActionColumn::Due | ActionColumn::Cost => true,
-                ActionColumn::Status if is_plan || has_word(heading, ACTION) => {
+                ActionColumn::Status if is_plan || has_word(heading, WORDS.action) => {
                     self.has_words(column)
                 }
                 ActionColumn::Status => {
-                    is_one_of(heading, "status state stand progress fortschritt")
+                    is_one_of(heading, WORDS.status_heading)
                         && found
                             .get(&ActionColumn::Title)
                             .is_some_and(|title| self.is_status_of(column, *title))
@@ -240,15 +208,18 @@ impl AnswerTable {
             |part| columns.iter().find(|&&(_, found)| found == part).map(|&(column, _)| column);
         let is_titled = find(ActionColumn::Title).is_some_and(|title| {
             let has_dates = find(ActionColumn::Due).is_some();
-            let subject = self.headings.iter().position(|it| it != "node" && has_word(it, SUBJECT));
+            let subject = self
+                .headings
+                .iter()
+                .position(|it| it != "node" && has_word(it, WORDS.action_subject));
             let is_work = match subject {
                 // A list of requirements begins with them. A plan names those that its dated work covers.
                 Some(subject) => has_dates && title < subject,
                 // Any list has names.
-                None if is_one_of(self.heading(title), "name") => has_dates,
+                None if is_one_of(self.heading(title), WORDS.vague_action_title) => has_dates,
                 None => has_dates || find(ActionColumn::Status).is_some(),
             };
-            has_word(self.heading(title), ACTION) || is_work
+            has_word(self.heading(title), WORDS.action) || is_work
         });
         find(ActionColumn::Id).is_some()
             || is_titled && self.rating_columns().all(|it| self.is_progress(it))
@@ -257,7 +228,7 @@ impl AnswerTable {
     /// Returns whether a column has the words for the progress of work, and none of a rating.
     fn is_progress(&self, column: usize) -> bool {
         most(self.cells(column), |it| propose_status(it).status.is_some())
-            && !self.cells(column).any(|it| has_word(it, "implemented compliant met umgesetzt"))
+            && !self.cells(column).any(|it| has_word(it, WORDS.not_progress))
     }
 
     /// Returns whether `column` tells the progress of the actions in `title`, rather than that of the questions.
@@ -292,7 +263,7 @@ impl TableReader<'_> {
         let names_questions = |column: &usize| {
             let heading = action_column(table.heading(*column));
             // `M1` or `5.1` may be the number of the action.
-            let is_clear = |cell: &str| has_word(heading, SUBJECT) || cell.len() > 4;
+            let is_clear = |cell: &str| has_word(heading, WORDS.action_subject) || cell.len() > 4;
             heading == "node"
                 || most(table.cells(*column), |it| {
                     is_clear(it) && !self.find_subjects(it).is_empty()
@@ -422,8 +393,10 @@ impl EntryReader<'_> {
             ..ActionRow::default()
         };
         let is_title = |it: &&str| {
+            // A cell with only a dash says that nothing is to be done.
             action.id.is_some()
-                || !is_one_of(it, NOTHING)
+                || words(it).next().is_some()
+                    && !is_one_of(it, WORDS.no_action)
                     && !is_total(row)
                     && levels::yes_or_no(it).is_none()
                     && !self.table.labels.iter().any(|heading| heading == it)

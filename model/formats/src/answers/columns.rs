@@ -9,30 +9,7 @@ use super::{
     TableLayout, TableMapping, TableReader, form, has_word, is_one_of, is_report, levels, most,
     people, scales::MainScale, sheet::SheetHeader, words,
 };
-use crate::table::TableRow;
-
-// Words of headings, in English and German. Earlier lists take precedence.
-const LEVEL: [&str; 4] = [
-    "answer antwort response",
-    "current actual today ist aktuell heute",
-    "score maturity status rating tier result implemented reifegrad bewertung umsetzung umsetzungsgrad compliant conformity conformance met erfüllt erfüllung erfüllungsgrad umgesetzt umsetzungsstatus",
-    "level stufe value implementation compliance assessment determination outcome state place grade mil cmm cmmi readiness effectiveness",
-];
-const TARGET: &str = "next nächste nächster target goal desired ziel soll zielwert zielreifegrad";
-const NOT_LEVEL: &str = "gap weight priority risk date applicable excluded scope id owner description evidence notes justification nr gewicht gewichtung priorität lücke datum \
-    applicability anwendbar impact likelihood severity criticality confidence effort required requires assurance max remediation action weighted";
-/// Other things for which a table may set targets.
-const NOT_TARGET: &str = "priority priorität weight gewicht owner cost effort";
-const NOTE: [&str; 4] = [
-    "note notes comment comments observation observations remark remarks notiz kommentar bemerkung anmerkung",
-    "justification rationale finding findings current begründung feststellung",
-    "evidence gap gaps nachweis",
-    "additional explanation details implementation erläuterung",
-];
-const EXPECTED: &str = "expected compliant preferred desired correct erwartete gewünschte";
-pub(super) const PERSON: &str = "respondent interviewee answered befragte befragter beantwortet";
-pub(super) const TITLE: &str =
-    "title name description question requirement control titel frage anforderung maßnahme";
+use crate::table::{TableRow, vocabulary::WORDS};
 
 /// Most distinct values in a column of levels. Some tools word the levels of each question differently.
 const MAX_VALUES: usize = 200;
@@ -43,9 +20,23 @@ const MAX_CHOICES: usize = 6;
 /// Longest level in bytes.
 const MAX_LEVEL_TEXT: usize = 160;
 
+/// Returns the words above levels. Earlier lists take precedence.
+fn level_words() -> [&'static str; 4] {
+    [WORDS.answer, WORDS.current, WORDS.rating, WORDS.vague_rating]
+}
+
+/// Returns the words above notes. Earlier lists take precedence.
+fn note_words() -> [&'static str; 4] {
+    [WORDS.note, WORDS.reasoning, WORDS.evidence, WORDS.vague_note]
+}
+
 /// Returns whether `text` has a word that says what a column holds.
 pub(super) fn has_heading_word(text: &str) -> bool {
-    LEVEL.iter().chain(&NOTE).chain(&[TARGET, NOT_LEVEL]).any(|it| has_word(text, it))
+    level_words()
+        .iter()
+        .chain(&note_words())
+        .chain(&[WORDS.target, WORDS.not_level])
+        .any(|it| has_word(text, it))
 }
 
 /// Returns whether nothing in a heading speaks against answers below it.
@@ -55,39 +46,40 @@ pub(super) fn may_name_answer(heading: &str) -> bool {
 
 /// Returns whether a heading names the answer that counts as good, rather than the one that was given.
 pub(super) fn names_expected_answer(heading: &str) -> bool {
-    words(heading).nth(3).is_none() && has_word(heading, EXPECTED) && has_word(heading, LEVEL[0])
+    words(heading).nth(3).is_none()
+        && has_word(heading, WORDS.expected)
+        && has_word(heading, WORDS.answer)
 }
 
 /// Returns whether a heading is one of a column of ids.
 pub(super) fn names_ids(heading: &str) -> bool {
-    words(heading).nth(3).is_none() && has_word(heading, "id ref nr number code kennung")
+    words(heading).nth(3).is_none() && has_word(heading, WORDS.id)
 }
 
 /// Returns the answer that excludes a question, if a heading asks whether it applies, as in a statement of
 /// applicability: no below “Applicable”, yes below “Excluded”.
 pub(super) fn excluding_answer(heading: &str) -> Option<bool> {
-    let is_plain = words(heading).nth(4).is_none()
-        && !has_word(heading, "to for für reason justification begründung");
-    if is_plain && has_word(heading, "applicable applicability applies anwendbar anwendbarkeit") {
-        Some(has_word(heading, "not non nicht"))
+    let is_plain = words(heading).nth(4).is_none() && !has_word(heading, WORDS.not_applicability);
+    if is_plain && has_word(heading, WORDS.applicable) {
+        Some(has_word(heading, WORDS.not_before_applicable))
     } else {
-        (is_plain && has_word(heading, "excluded ausgeschlossen")).then_some(true)
+        (is_plain && has_word(heading, WORDS.excluded)).then_some(true)
     }
 }
 
 /// Returns whether a heading is that of the reasons in a statement of applicability.
 pub(super) fn names_justification(heading: &str) -> bool {
-    has_word(heading, "justification justifications reason reasons rationale begründung grund")
+    has_word(heading, WORDS.justification)
 }
 
 /// Counts the short cells of a row that contain a word of a heading.
 pub(super) fn count_known_headings(cells: &[String]) -> usize {
     let lists = || {
-        LEVEL.into_iter().chain(NOTE.into_iter().take(2)).chain([
-            TARGET,
-            PERSON,
-            TITLE,
-            "id ref owner due action task weight domain category",
+        level_words().into_iter().chain(note_words().into_iter().take(2)).chain([
+            WORDS.target,
+            WORDS.respondent,
+            WORDS.question_title,
+            WORDS.other_heading,
         ])
     };
     let is_known = |it: &&str| words(it).count() < 7 && lists().any(|list| has_word(it, list));
@@ -118,7 +110,10 @@ impl AnswerTable {
         let parts = parts.map(|it| it.trim_end_matches("'s").trim_end_matches("’s"));
         let is_name = |part: &&str| {
             part.contains(char::is_alphabetic)
-                && !LEVEL.iter().chain(&[NOTE[0], NOTE[1], "of by"]).any(|it| is_one_of(part, it))
+                && !level_words()
+                    .iter()
+                    .chain(&[WORDS.note, WORDS.reasoning, WORDS.before_person])
+                    .any(|it| is_one_of(part, it))
         };
         parts.filter(is_name).collect::<Vec<_>>().join(" ")
     }
@@ -241,8 +236,8 @@ impl<'a> ColumnProposer<'a> {
             }
             let may_be = may_name_answer(heading)
                 || level.is_none()
-                    && !has_word(heading, TARGET)
-                    && !is_one_of(heading, NOT_LEVEL)
+                    && !has_word(heading, WORDS.target)
+                    && !is_one_of(heading, WORDS.not_level)
                     && !names_ids(heading);
             let is_as_clear = rank > Some(0) && heading_rank(heading) >= rank;
             let has_crosses = level.is_none() && most(self.cells(*column), |it| is_one_of(it, "x"));
@@ -256,9 +251,7 @@ impl<'a> ColumnProposer<'a> {
         if !self.meanings.values().any(ColumnMeaning::has_answers) {
             self.meanings.extend(self.find_marks().into_iter().map(|it| (it, ColumnMeaning::Mark)));
         }
-        self.assign(ColumnMeaning::InScope, 0, |_, heading, _| {
-            is_one_of(heading, "inscope imscope imgeltungsbereich")
-        });
+        self.assign(ColumnMeaning::InScope, 0, |_, heading, _| is_one_of(heading, WORDS.in_scope));
         self.assign(ColumnMeaning::Name, 0, Self::has_respondents);
         if !self.meanings.values().any(ColumnMeaning::has_answers) {
             self.assign_levels();
@@ -277,20 +270,20 @@ impl<'a> ColumnProposer<'a> {
             .map(|(column, _)| *column);
         let start = level.unwrap_or_default();
         self.assign(ColumnMeaning::Target, start, |this, heading, column| {
-            is_about(heading, TARGET)
-                && !has_word(without_legend(heading), NOT_TARGET)
-                && !has_word(heading, "quarter completion timeline review step steps")
+            is_about(heading, WORDS.target)
+                && !has_word(without_legend(heading), WORDS.not_target)
+                && !has_word(heading, WORDS.schedule)
                 && this.has_short_cells(column)
         });
         if self.meanings.values().any(|it| matches!(it, ColumnMeaning::Level(Some(_)))) {
             self.assign_notes_of_people();
             return self.meanings;
         }
-        for list in NOTE {
+        for list in note_words() {
             self.assign(ColumnMeaning::Note(None), start, |this, heading, column| {
                 is_about(heading, list)
-                    && (list == NOTE[0] || !this.has_levels(column) && !this.has_labels(column))
-                    && (list != NOTE[3] || column > start && is_remark(heading))
+                    && (list == WORDS.note || !this.has_levels(column) && !this.has_labels(column))
+                    && (list != WORDS.vague_note || column > start && is_remark(heading))
             });
         }
         if self.reader.framework.pack().statement_of_applicability {
@@ -350,7 +343,8 @@ impl<'a> ColumnProposer<'a> {
             let name = self.table.person_in_heading(column);
             let is_person = self.reader.knows(&name)
                 || people::looks_like_name(&name) && self.has_levels(column);
-            let is_other = [TARGET, NOTE[0], NOTE[1]].iter().any(|it| has_word(heading, it));
+            let is_other =
+                [WORDS.target, WORDS.note, WORDS.reasoning].iter().any(|it| has_word(heading, it));
             if is_person && !is_other && named.iter().all(|(_, person)| *person != name) {
                 named.push((column, name));
             }
@@ -361,9 +355,9 @@ impl<'a> ColumnProposer<'a> {
     /// Gives a column of notes to the person whom its heading names. If several name none, each is that of its left
     /// neighbour. A single such column may be anyone's.
     fn assign_notes_of_people(&mut self) {
-        let notes = self
-            .unused()
-            .filter(|it| NOTE.iter().take(2).any(|list| is_about(self.table.heading(*it), list)));
+        let notes = self.unused().filter(|it| {
+            note_words().iter().take(2).any(|list| is_about(self.table.heading(*it), list))
+        });
         let notes: Vec<(usize, String)> =
             notes.map(|it| (it, self.table.person_in_heading(it))).collect();
         let are_neighbours = notes.iter().filter(|(_, person)| person.is_empty()).count() > 1;
@@ -386,9 +380,9 @@ impl<'a> ColumnProposer<'a> {
     fn has_respondents(&self, heading: &str, column: usize) -> bool {
         let are_known = || most(self.cells(column), |it| self.reader.knows(it));
         if people::asks_for_name(heading) {
-            is_about(heading, PERSON) || are_known() || self.tells_rows_apart(column)
+            is_about(heading, WORDS.respondent) || are_known() || self.tells_rows_apart(column)
         } else {
-            is_about(heading, PERSON)
+            is_about(heading, WORDS.respondent)
                 || !people::is_about_others(heading) && self.tells_rows_apart(column) && are_known()
         }
     }
@@ -507,14 +501,13 @@ impl<'a> ColumnProposer<'a> {
 
 fn is_about(heading: &str, list: &str) -> bool {
     has_word(heading, list)
-        && !has_word(heading, "date id datum")
+        && !has_word(heading, WORDS.date_or_id)
         && !names_expected_answer(heading)
 }
 
 /// Returns whether a vague heading is one of the respondent's remarks, not of instructions or levels.
 fn is_remark(heading: &str) -> bool {
-    heading_rank(heading) < Some(2)
-        && !has_word(heading, "guidance example examples owner priority")
+    heading_rank(heading) < Some(2) && !has_word(heading, WORDS.not_remark)
 }
 
 /// Removes a legend such as “(3 = Risk informed)”, which says nothing about the purpose of a column.
@@ -526,15 +519,18 @@ fn without_legend(heading: &str) -> &str {
 /// Returns a higher figure the more clearly a heading names the answer; `None` if it names something else.
 pub(super) fn heading_rank(heading: &str) -> Option<usize> {
     let heading = without_legend(heading);
-    if is_one_of(heading, "gapstatus gapassessment") {
+    if is_one_of(heading, WORDS.gap_rating) {
         return Some(3);
     }
-    if [TARGET, NOT_LEVEL, NOTE[0], PERSON].iter().any(|it| has_word(heading, it))
+    if [WORDS.target, WORDS.not_level, WORDS.note, WORDS.respondent]
+        .iter()
+        .any(|it| has_word(heading, it))
         || names_expected_answer(heading)
-        || has_word(heading, "planned geplant") && has_word(heading, "level score maturity stufe")
+        || has_word(heading, WORDS.planned) && has_word(heading, WORDS.planned_level)
     {
         return None;
     }
-    let rank = LEVEL.iter().zip([6, 4, 3, 1]).find(|(list, _)| has_word(heading, list));
+    let rank =
+        level_words().into_iter().zip([6, 4, 3, 1]).find(|(list, _)| has_word(heading, list));
     Some(rank.map_or(0, |(_, rank)| rank))
 }

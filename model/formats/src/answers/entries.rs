@@ -15,7 +15,7 @@ use super::{
     expected::ExpectedAnswer, form, has_word, ids::IdMatch, is_one_of, levels, most, people,
     rows::EntryReader, single_line,
 };
-use crate::table::{TableRow, cell_values::shorten_cell, day::possible_days};
+use crate::table::{TableRow, cell_values::shorten_cell, day::possible_days, vocabulary::WORDS};
 
 /// Most different cells for which a similar wording is looked for.
 const MAX_INEXACT: usize = 500;
@@ -156,7 +156,7 @@ impl<'a> EntryReader<'a> {
         let filled = columns
             .filter(|it| !row.cell(*it).trim().is_empty() && !people::is_anonymous(row.cell(*it)));
         let (parts, whole): (Vec<_>, Vec<_>) =
-            filled.partition(|it| has_word(self.table.heading(*it), people::NAME_PARTS));
+            filled.partition(|it| has_word(self.table.heading(*it), WORDS.name_part));
         // Beside “Vorname”, “Name” is the surname.
         let is_complete = |it: &&usize| row.cell(**it).trim().contains(' ');
         let columns = whole
@@ -437,7 +437,7 @@ impl<'a> EntryReader<'a> {
                 && columns::heading_rank(self.table.heading(*column)) > Some(1)
         });
         statuses.find_map(|(_, status)| {
-            if is_one_of(status, "notassessed nichtbewertet") {
+            if is_one_of(status, WORDS.not_assessed) {
                 Some("")
             } else {
                 levels::without_level(status).map(|_| status.trim())
@@ -609,7 +609,5 @@ impl<'a> EntryReader<'a> {
 
 /// Returns whether a row begins with a word for totals.
 pub(crate) fn is_total(row: &TableRow) -> bool {
-    const TOTALS: &str = "total totals grandtotal subtotal sum average mean median overall overallscore overallaverage averagescore totalscore \
-        summe gesamt gesamtsumme zwischensumme insgesamt mittelwert durchschnitt";
-    row.filled_cells().next().is_some_and(|(_, cell)| is_one_of(cell, TOTALS))
+    row.filled_cells().next().is_some_and(|(_, cell)| is_one_of(cell, WORDS.total))
 }

@@ -9,19 +9,11 @@ use muster_model::editions::GENERATED_ID_PREFIX;
 use muster_scoring::framework::Node;
 
 use super::{
-    AnswerTable, ColumnMeaning, TableReader, columns, has_word,
+    AnswerTable, ColumnMeaning, TableReader, has_word,
     ids::{IdIndex, IdMatch},
     is_one_of, levels, most, people, words,
 };
-use crate::table::{MAX_TITLE_ROWS, TableRow};
-
-const COMMENT: &str =
-    "comment comments note notes remark remarks kommentar notiz bemerkung anmerkung";
-const SUBMITTED: &str = "completiontime fertigstellungszeit abschlusszeit timestamp zeitstempel datesubmitted submitdate datumabgeschickt";
-/// Columns that have numbers but no answers: those of the tools, and the section in a form that Muster wrote.
-const COUNTERS: &str = "id nr no responseid antwortid lastpage letzteseite seed zufallsstartwert zufallsgeneratorstartwert totalpoints gesamtpunktzahl part yourpart ihrteil yoursection ihrabschnitt";
-/// The tick that ends a section of a later form, in both languages, and its code in `LimeSurvey`.
-const UNCHANGED: &str = "whatileftblankisunchanged wasichleergelassenhabeistunverändert unchanged";
+use crate::table::{MAX_TITLE_ROWS, TableRow, vocabulary::WORDS};
 
 /// Returns whether a heading, or the code at its beginning, is one of `list`.
 fn is_field(heading: &str, list: &str) -> bool {
@@ -29,17 +21,17 @@ fn is_field(heading: &str, list: &str) -> bool {
 }
 
 pub(super) fn is_export(headings: &[String]) -> bool {
-    headings.iter().any(|it| is_field(it, SUBMITTED))
+    headings.iter().any(|it| is_field(it, WORDS.submitted))
 }
 
 pub(super) fn is_counter(heading: &str) -> bool {
-    is_field(heading, COUNTERS)
+    is_field(heading, WORDS.counter)
 }
 
 /// Returns whether a heading is that of the tick. The name of its section or a number may follow.
 fn is_unchanged(heading: &str) -> bool {
     let title = heading.split(" (").next().unwrap_or_default();
-    is_field(title.trim_end_matches(char::is_numeric), UNCHANGED)
+    is_field(title.trim_end_matches(char::is_numeric), WORDS.unchanged)
 }
 
 /// Returns whether a heading ends in the title of `section`, as in a form that shows all sections.
@@ -134,7 +126,7 @@ fn ends_with_comment(heading: &str) -> bool {
     let last =
         words(heading).filter(|it| it != "optional" && !it.chars().all(char::is_numeric)).last();
     !heading.ends_with('?')
-        && last.is_some_and(|it| has_word(&it, COMMENT) || it.ends_with("comment"))
+        && last.is_some_and(|it| has_word(&it, WORDS.comment) || it.ends_with("comment"))
 }
 
 impl TableReader<'_> {
@@ -161,10 +153,10 @@ impl TableReader<'_> {
                 (None, Some(it)) if has_bare_comments && is_comment(heading) => {
                     ColumnMeaning::NoteOn(it.id.clone())
                 }
-                _ if is_field(heading, SUBMITTED) => ColumnMeaning::Submitted,
+                _ if is_field(heading, WORDS.submitted) => ColumnMeaning::Submitted,
                 _ if people::is_about_others(heading) => continue,
                 _ if most(cells, people::is_address) => ColumnMeaning::Address,
-                _ if people::asks_for_name(heading) || has_word(heading, columns::PERSON) => {
+                _ if people::asks_for_name(heading) || has_word(heading, WORDS.respondent) => {
                     ColumnMeaning::Name
                 }
                 _ => continue,
@@ -192,8 +184,8 @@ pub(super) fn parse_time(text: &str) -> Option<[i8; 3]> {
     let clock = time.trim().split(|it: char| !it.is_ascii_digit() && it != ':').next()?;
     let mut parts = clock.split(':').map(|it| it.parse::<i8>().ok());
     let hour = match parts.next()?? {
-        12 if has_word(time, "am vorm") => 0,
-        hour @ 1..=11 if has_word(time, "pm nachm") => hour.saturating_add(12),
+        12 if has_word(time, WORDS.before_noon) => 0,
+        hour @ 1..=11 if has_word(time, WORDS.after_noon) => hour.saturating_add(12),
         hour => hour,
     };
     Some([hour, parts.next()??, parts.next().unwrap_or(Some(0))?])

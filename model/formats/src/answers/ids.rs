@@ -9,23 +9,18 @@ use muster_base::ids::NodeId;
 use muster_scoring::framework::{Framework, Node};
 
 use super::{has_word, words};
-use crate::table::TableRow;
+use crate::table::{TableRow, vocabulary::WORDS};
 
 /// Pairs of an id that a later edition withdrew and its closest successor.
 const EARLIER_IDS: &str = concat!(include_str!("csf-1.1.txt"), include_str!("iso-27001-2013.txt"));
 /// Lines with an id and more words for its subject.
 const KEYWORDS: &str = include_str!("iso-27001-keywords.txt");
-/// Words above cells that look like ids, but don't name the subject of their row: “P2”, or a related control.
-const REFERENCES: &str = "priority prio priorität phase severity mapping mapped related crosswalk";
 /// Longest id, or text of a question without one, in bytes.
 const MAX_NAME: usize = 600;
 /// Number of different ids in a column from which it is judged as a whole.
 const MANY_IDS: usize = 10;
 /// Number of characters by which words are compared.
 const STEM: usize = 5;
-/// Stems that occur in most titles.
-const COMMON_STEMS: [&str; 9] =
-    ["secur", "infor", "siche", "organ", "with", "that", "from", "their", "manag"];
 
 /// Way in which a cell names its question, the most certain first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -125,7 +120,7 @@ impl<'a> IdIndex<'a> {
             ids.is_reference |= ids.questions.is_empty()
                 && words(text).nth(5).is_none()
                 && column > 1
-                && has_word(text, REFERENCES);
+                && has_word(text, WORDS.reference);
             let first = text.split_whitespace().next().unwrap_or_default();
             if let Some((question, way)) = self.find(text) {
                 ids.questions.insert(&question.id);
@@ -277,7 +272,10 @@ impl<'a> IdIndex<'a> {
             depth = depth.saturating_sub(usize::from(*it == ')'));
             is_outside
         });
-        let list = outside.collect::<String>().replace(" and ", ",").replace(" und ", ",");
+        let mut list: String = outside.collect();
+        for link in &WORDS.list_links {
+            list = list.replace(link, ",");
+        }
         let mut ids = Vec::new();
         for part in list.split([',', ';', '/', '&', '\n']).map(str::trim) {
             match self.find_range(part).filter(|_| self.find_exact(part).is_none()) {
@@ -302,7 +300,7 @@ impl<'a> IdIndex<'a> {
                 self.find_exact(name).filter(|&(_, way)| way != IdMatch::Earlier)?;
             self.questions.iter().position(|it| it.id == question.id)
         };
-        let dashes = ["-", "–", " to ", " bis "].into_iter();
+        let dashes = ["-", "–"].into_iter().chain(WORDS.range_links.iter().copied());
         dashes.flat_map(|it| text.match_indices(it)).find_map(|(at, dash)| {
             let (first, rest) = text.split_at(at);
             let range = position(first)?..=position(rest.strip_prefix(dash)?)?;
@@ -321,7 +319,7 @@ struct ColumnIds<'a> {
     has_long_id: bool,
     /// Whether a question is named by anything but its wording.
     has_ids: bool,
-    /// Whether the heading has one of the [`REFERENCES`].
+    /// Whether the heading has a word for references, such as “priority”.
     is_reference: bool,
 }
 
@@ -382,5 +380,5 @@ fn subject_stems(question: &Node) -> BTreeSet<String> {
 pub(super) fn stems(text: &str) -> impl Iterator<Item = String> {
     let long = words(text).filter(|it| it.chars().count() > 3);
     let stems = long.map(|it| it.chars().take(STEM).collect::<String>());
-    stems.filter(|it| !COMMON_STEMS.contains(&it.as_str()))
+    stems.filter(|it| !WORDS.common_stems.contains(&it.as_str()))
 }

@@ -16,7 +16,7 @@ pub(super) use self::{
 };
 pub use self::{numbers::SourceScale, second_level::states_other_level, status::means_dont_know};
 use super::{TableFile, is_one_of, sheet, words};
-use crate::table::cell_values;
+use crate::table::{cell_values, vocabulary::WORDS};
 
 /// Joins the labels of a row that has marks in several columns. No level is proposed for it.
 pub(super) const SEVERAL_MARKS: &str = " + ";
@@ -164,7 +164,11 @@ pub(super) fn has_states(scale: &Scale) -> bool {
 pub(super) fn alternatives(text: &str) -> impl Iterator<Item = &str> {
     let is_range = !text.contains(char::is_alphabetic);
     let parts = text.split(move |it| "/+;".contains(it) || is_range && "-–".contains(it));
-    parts.flat_map(|it| it.split(" or ")).flat_map(|it| it.split(" oder ")).map(str::trim)
+    let mut parts: Vec<&str> = parts.collect();
+    for link in &WORDS.alternative_links {
+        parts = parts.into_iter().flat_map(|it| it.split(link)).collect();
+    }
+    parts.into_iter().map(str::trim)
 }
 
 /// Returns the level that `text` names by its label, as in “Defined” and “3 = Defined: …”. A number must agree with it.
@@ -231,7 +235,7 @@ fn split_number(text: &str) -> Option<(Exact, &str)> {
     }
     // A form may put a letter before each choice.
     let is_prefix = |word: &str| {
-        is_one_of(word, "level tier stufe reifegrad ml mil")
+        is_one_of(word, WORDS.before_level_in_cell)
             || word.len() == 2 && word.ends_with('.') && word.starts_with(char::is_alphabetic)
     };
     let text =

@@ -2,15 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::{names::is_same_name, time::Date};
+use muster_base::{language::COMMON_WORDS, names::is_same_name, time::Date};
 use muster_model::content::edit::Contact;
 
 use super::{TableMapping, TableReader, columns, has_word, is_one_of, words};
-
-pub(super) const NAME_PARTS: &str = "first last firstname lastname surname vorname nachname";
-/// Words of headings and tabs that show them to be no names.
-const NOT_NAMES: &str = "category subcategory documentation kategorie dokumentation agreed consensus average avg mean median min max total sum overall final previous last old new now before after year self policy practice effort cost impact copy sheet template example summary draft assessment \
-    konsens vereinbart mittelwert durchschnitt summe gesamt vorjahr alt neu jahr aufwand kosten kopie vorlage beispiel übersicht";
+use crate::table::vocabulary::WORDS;
 
 /// A member whom a table may name.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,36 +56,32 @@ pub(super) fn is_address(text: &str) -> bool {
 
 /// Returns whether a form has written `text` in place of a name or address.
 pub(super) fn is_anonymous(text: &str) -> bool {
-    is_one_of(text, "anonymous anonym")
+    is_one_of(text, WORDS.anonymous)
 }
 
 pub(super) fn asks_for_name(heading: &str) -> bool {
-    has_word(
-        heading,
-        "name namen firstname lastname surname vorname nachname nachnamen person participant teilnehmer",
-    ) && !is_about_others(heading)
+    has_word(heading, WORDS.name) && !is_about_others(heading)
 }
 
 /// Returns whether a heading asks for another name or address than the respondent's.
 pub(super) fn is_about_others(heading: &str) -> bool {
-    has_word(
-        heading,
-        "company organisation organization department team site project control manager supervisor owner responsible interviewer firma unternehmen unternehmens abteilung standort führungskraft verantwortlich verantwortliche",
-    )
+    has_word(heading, WORDS.other_name)
 }
 
 pub(super) fn looks_like_name(text: &str) -> bool {
     text.starts_with(char::is_uppercase)
         && words(text).nth(4).is_none()
         && !text.contains(|it: char| it.is_numeric() || it == '?')
-        && !has_word(text, NOT_NAMES)
+        && !has_word(text, WORDS.not_name)
         && !columns::has_heading_word(text)
 }
 
 /// Returns the words of a name, with umlauts as they are typed on a keyboard that has none.
 fn words_of_name(name: &str) -> BTreeSet<String> {
-    let spell_out =
-        |it: String| it.replace('ä', "ae").replace('ö', "oe").replace('ü', "ue").replace('ß', "ss");
+    let spell_out = |word: String| {
+        let spellings = COMMON_WORDS.plain_spellings.iter();
+        spellings.fold(word, |word, (letter, plain)| word.replace(letter, plain))
+    };
     words(name).map(spell_out).collect()
 }
 

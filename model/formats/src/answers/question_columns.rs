@@ -12,31 +12,14 @@ use super::{
     AnswerTable, ColumnMeaning, QuestionsIn, TableFile, TableKind, TableLayout, columns, form,
     has_word, is_one_of, levels, most, survey, words,
 };
-use crate::table::level_heading::LevelHeading;
-
-/// Words above the wording of questions. Earlier lists take precedence.
-const WORDING: [&str; 2] = [
-    "question questions requirement requirements criterion criteria checked frage fragen fragestellung prüffrage anforderung exigence pregunta",
-    "control controls safeguard practice subcategory objective outcome maßnahme",
-];
-/// Whole headings that may stand above the wording, the clearest first.
-const TITLES: [&str; 2] =
-    ["title text statement activity item check titel bezeichnung", "description beschreibung"];
-const DIMENSIONS: &str = "dimension function domain pillar theme family category chapter section area topic group \
-    bereich kategorie kapitel abschnitt thema domäne gruppe";
-const GUIDANCE: &str = "guidance help hilfe";
-/// Words above the state of an organisation, and above other data about a question.
-const ASSESSED: &str = "answer response comment comments note notes evidence status state current existing implemented implementation place gap gaps \
-    finding findings observation observations result weakness deficiency missing risk action remediation recommended compensating assessment our \
-    results weaknesses deficiencies failure failures issue issues exception exceptions problem problems improvement improvements \
-    owner date type source mapping score rating level effectiveness antwort kommentar bemerkung nachweis umsetzung feststellung";
+use crate::table::{level_heading::LevelHeading, vocabulary::WORDS};
 
 impl TableFile {
     /// Returns the tables with questions of their own, the likeliest first. Tabs with the same headings and other
     /// questions are one table.
     pub fn find_question_lists(&self) -> Vec<TableLayout> {
         let rank = |table: &AnswerTable| {
-            let is_clear = table.is_survey() || table.wording_column()?.0 <= WORDING.len();
+            let is_clear = table.is_survey() || table.wording_column()?.0 <= wording_words().len();
             Some((is_clear, !table.is_plan(), table.rating_columns().next().is_some()))
         };
         let mut lists: Vec<(TableLayout, Vec<String>, BTreeSet<String>)> = Vec::new();
@@ -92,15 +75,16 @@ impl AnswerTable {
         let described: Vec<usize> = filled().filter(|it| self.describes_level(*it)).collect();
         for column in filled() {
             let heading = self.heading(column);
-            let is_description = is_one_of(heading, TITLES[1]) && !is_assessment
-                || has_word(heading, TITLES[1]) && WORDING.iter().any(|it| has_word(heading, it));
+            let is_description = is_one_of(heading, WORDS.description) && !is_assessment
+                || has_word(heading, WORDS.description)
+                    && wording_words().iter().any(|it| has_word(heading, it));
             let meaning = if described.len() > 1 && described.contains(&column) {
                 ColumnMeaning::LevelText
-            } else if is_one_of(heading, "weight gewicht gewichtung") {
+            } else if is_one_of(heading, WORDS.weight) {
                 ColumnMeaning::Weight
-            } else if has_word(heading, ASSESSED) {
+            } else if has_word(heading, WORDS.assessed) {
                 continue;
-            } else if is_description || has_word(heading, GUIDANCE) {
+            } else if is_description || has_word(heading, WORDS.guidance) {
                 if is_assessment && !names_only_guidance(heading) {
                     continue;
                 }
@@ -121,15 +105,13 @@ impl AnswerTable {
         let rank = |column: usize| {
             let heading = self.heading(column);
             let cells = self.cells(column);
-            let is_neutral = !has_word(heading, ASSESSED)
-                || is_one_of(
-                    heading,
-                    "assessmentquestion assessmentquestions assessmentcriteria assessmentobjective",
-                );
+            let is_neutral =
+                !has_word(heading, WORDS.assessed) || is_one_of(heading, WORDS.assessment_question);
             if !is_neutral || !self.has_words(column) {
                 return None;
             }
-            if most(cells.clone(), |it| it.ends_with('?')) && !is_one_of(heading, TITLES[1]) {
+            if most(cells.clone(), |it| it.ends_with('?')) && !is_one_of(heading, WORDS.description)
+            {
                 return Some(0);
             }
             if heading.contains('?')
@@ -140,8 +122,9 @@ impl AnswerTable {
                 return None;
             }
             let is_group = names_dimension(heading);
-            let [question, control] = WORDING.map(|it| has_word(heading, it) && !is_group);
-            let [title, description] = TITLES.map(|it| is_one_of(heading, it));
+            let [question, control] = wording_words().map(|it| has_word(heading, it) && !is_group);
+            let [title, description] =
+                [WORDS.title, WORDS.description].map(|it| is_one_of(heading, it));
             let fits = [
                 question,
                 control,
@@ -168,11 +151,11 @@ impl AnswerTable {
         let ids: Vec<&str> =
             rows.map(|(_, row)| row.cell(column).trim()).filter(|it| !it.is_empty()).collect();
         let is_unique = ids.iter().collect::<BTreeSet<_>>().len() == ids.len();
-        let is_named = columns::names_ids(heading) || is_one_of(heading, "key identifier");
+        let is_named = columns::names_ids(heading) || is_one_of(heading, WORDS.key);
         // Below this heading, a repeated id is a mistake, and is reported.
         heading == "id"
             || is_unique
-                && !has_word(heading, ASSESSED)
+                && !has_word(heading, WORDS.assessed)
                 && (is_named || column < wording && most(ids, is_code))
     }
 
@@ -182,21 +165,26 @@ impl AnswerTable {
         let texts = self
             .cells(column)
             .filter(|it| it.chars().filter(|it| it.is_alphabetic()).nth(3).is_some());
-        LevelHeading::parse(heading).is_some_and(|it| {
-            !has_word(it.name, "answer comment comments note notes evidence finding findings")
-        }) && texts.count() * 2 >= self.rows.len()
+        LevelHeading::parse(heading).is_some_and(|it| !has_word(it.name, WORDS.not_level_text))
+            && texts.count() * 2 >= self.rows.len()
     }
+}
+
+/// Returns the words above the wording of questions. Earlier lists take precedence.
+fn wording_words() -> [&'static str; 2] {
+    [WORDS.question, WORDS.control]
 }
 
 /// Returns whether a heading has no word that could make it an assessor's, as in “Auditor guidance” or “Help needed”.
 fn names_only_guidance(heading: &str) -> bool {
-    let lists = [GUIDANCE, TITLES[1], WORDING[0], WORDING[1], "text of the der supplemental"];
+    let lists =
+        [WORDS.guidance, WORDS.description, WORDS.question, WORDS.control, WORDS.beside_guidance];
     words(heading).all(|word| lists.iter().any(|it| is_one_of(&word, it)))
 }
 
 fn names_dimension(heading: &str) -> bool {
-    let last = words(heading).filter(|it| !is_one_of(it, "name title")).last();
-    !heading.contains('#') && last.is_some_and(|it| is_one_of(&it, DIMENSIONS))
+    let last = words(heading).filter(|it| !is_one_of(it, WORDS.after_dimension)).last();
+    !heading.contains('#') && last.is_some_and(|it| is_one_of(&it, WORDS.dimension))
 }
 
 /// Returns whether `text` has a digit and no spaces, like `7` or `A.5.1`.

@@ -174,7 +174,7 @@ impl<'a> ListBuilder<'a> {
         if most(rated.clone().flat_map(|it| self.table.cells(it)), |it| {
             survey::find_step(it).is_some()
         }) {
-            return Some(SourceScale { worst: 1, best: survey::STEPS.len() });
+            return Some(SourceScale { worst: 1, best: survey::STEP_COUNT });
         }
         let mut headings: Vec<&str> = rated.map(|it| self.table.heading(it)).collect();
         if headings.is_empty() {

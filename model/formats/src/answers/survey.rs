@@ -3,22 +3,14 @@
 use muster_base::exact::Exact;
 
 use super::{AnswerTable, form, is_one_of, levels, most};
+use crate::table::vocabulary::WORDS;
 
-/// The words of each step without their spaces, the lowest first.
-pub(super) const STEPS: [&str; 5] = [
-    "stronglydisagree never stimmeüberhauptnichtzu stimmegarnichtzu nie",
-    "disagree somewhatdisagree rarely seldom stimmenichtzu stimmeehernichtzu selten",
-    "neitheragreenordisagree neutral sometimes wedernoch manchmal",
-    "agree somewhatagree often veryoften stimmezu stimmeeherzu oft häufig",
-    "stronglyagree always stimmevollzu stimmevollundganzzu immer",
-];
+/// Number of steps of agreement or frequency.
+pub(super) const STEP_COUNT: usize = 5;
 
-/// Grades of quality. Their positions differ between surveys, so they have no step.
-const GRADES: &str = "verypoor poor fair good verygood excellent sehrschlecht schlecht gut sehrgut";
-
-/// Returns the position of `text` among the [`STEPS`].
+/// Returns the position of `text` among the steps, from 0.
 pub(super) fn find_step(text: &str) -> Option<usize> {
-    STEPS.iter().position(|it| is_one_of(text, it))
+    WORDS.survey_steps.values().position(|it| is_one_of(text, it))
 }
 
 /// Returns whether most answers in a column of a form's export are ratings.
@@ -30,7 +22,7 @@ pub(super) fn is_rated(table: &AnswerTable, column: usize) -> bool {
         number.is_some_and(|number| (0..=10).any(|it| Exact::count(it) == number))
             || find_step(cell).is_some()
             || levels::yes_or_no(cell).is_some()
-            || is_one_of(cell, GRADES)
+            || is_one_of(cell, WORDS.grade)
     };
     // The heading of a value that the form computes is its formula.
     let is_computed = heading.starts_with('{') && heading.ends_with('}');

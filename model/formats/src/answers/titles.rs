@@ -12,6 +12,7 @@ use super::{
     most, people,
     rows::EntryReader,
 };
+use crate::table::vocabulary::WORDS;
 
 /// Number of different titles from which they decide whether short ids name the framework's questions.
 const MANY_TITLES: usize = 3;
@@ -79,7 +80,7 @@ impl<'a> EntryReader<'a> {
         };
         unused
             .clone()
-            .find(|it| has_word(table.heading(*it), columns::TITLE))
+            .find(|it| has_word(table.heading(*it), WORDS.question_title))
             .or_else(|| unused.find(may_have_titles))
     }
 

@@ -18,6 +18,7 @@ use super::{ImportCounts, ImportedFramework, SkippedItem, SourceFormat};
 use crate::{
     file::{ImportError, ImportProblem, SourceFile},
     table::level_heading::LevelHeading,
+    table::vocabulary::WORDS,
 };
 
 /// Maximum number of notes. Beyond it, notes are only counted.
@@ -265,12 +266,10 @@ pub(crate) fn new_node(id: NodeId, kind: &str) -> Node {
 /// Returns whether a text marks the place of a withdrawn requirement: it is a word for that, or in any language only a
 /// remark in square brackets.
 pub(crate) fn is_withdrawal(text: &str) -> bool {
-    const WORDS: [&str; 7] =
-        ["withdrawn", "deleted", "removed", "deprecated", "entfallen", "gelöscht", "gestrichen"];
     let text = text.trim().trim_end_matches('.').to_lowercase();
     let inside = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
     inside.is_some_and(|it| !it.contains(']'))
-        || WORDS.iter().any(|word| text == *word || text.contains(&format!("[{word}")))
+        || WORDS.withdrawn.iter().any(|word| text == *word || text.contains(&format!("[{word}")))
 }
 
 /// Returns every node, parents first.

@@ -6,6 +6,8 @@ use muster_base::{
     time::Date,
 };
 
+use super::vocabulary::WORDS;
+
 /// Returns a number with a decimal point: `0,5` → `0.5`, `1.234,5` → `1234.5`, `85 %` → `85`.
 ///
 /// Returns `None` if it isn't a number or is ambiguous: `1,234` can mean 1234 or 1.234.
@@ -85,10 +87,6 @@ fn swap_day_and_month(date: Date) -> Option<Date> {
     Date::new(year, day, month)
 }
 
-/// Words in a heading above costs that don't affect their unit.
-const COST_WORDS: &str = "cost costs in est estimate estimated approx expected planned indicative total net one-off \
-    action remediation kosten geschätzte geplante netto";
-
 /// The notation on which the clear cells of a column agree. It decides the others.
 #[derive(Debug)]
 pub(crate) struct Notation {
@@ -110,7 +108,7 @@ impl Notation {
 
     /// Takes the currency from a heading such as `Cost (£)`, unless a word in it may be a factor, as in `Cost (£ 000)`.
     pub(crate) fn with_heading(self, heading: &str) -> Self {
-        let is_neutral = |word: &str| COST_WORDS.split(' ').any(|it| it == word);
+        let is_neutral = |word: &str| WORDS.beside_cost.split(' ').any(|it| it == word);
         let heading = heading.to_lowercase();
         let words = heading.split(|it: char| it.is_whitespace() || "()[],.:/".contains(it));
         let currencies = words

@@ -1,6 +1,6 @@
-//! Days in the notations that people write, in English and German.
+//! Days in the notations that people write, in any language of Muster.
 
-use muster_base::time::Date;
+use muster_base::{language::COMMON_WORDS, time::Date};
 
 /// Parses a day: `2027-01-15`, `15.1.2027`, `15 Jan 2027`. `3/4/2027` could mean two days and is rejected.
 pub fn parse_day(text: &str) -> Option<Date> {
@@ -43,26 +43,16 @@ pub(crate) fn possible_days(text: &str) -> [Option<Date>; 2] {
 
 /// Parses a number, also as in `15th`.
 fn parse_number(part: &str) -> Option<u8> {
-    let plain = ["st", "nd", "rd", "th"].iter().find_map(|it| part.strip_suffix(it));
+    let plain = COMMON_WORDS.ordinal_endings.iter().find_map(|it| part.strip_suffix(it));
     plain.unwrap_or(part).parse().ok()
 }
 
-/// Parses the name of a month by its first three letters.
+/// Parses the name of a month by its first letters.
 fn parse_month(name: &str) -> Option<u8> {
-    let letters: String = name.chars().take(3).collect();
-    Some(match letters.as_str() {
-        "jan" => 1,
-        "feb" => 2,
-        "mar" | "mär" => 3,
-        "apr" => 4,
-        "may" | "mai" => 5,
-        "jun" => 6,
-        "jul" => 7,
-        "aug" => 8,
-        "sep" => 9,
-        "oct" | "okt" => 10,
-        "nov" => 11,
-        "dec" | "dez" => 12,
-        _ => return None,
-    })
+    let begins_name = |starts: &str| starts.split(' ').any(|it| name.starts_with(it));
+    COMMON_WORDS
+        .month_starts
+        .iter()
+        .find(|(_, starts)| begins_name(starts))
+        .map(|(month, _)| *month)
 }

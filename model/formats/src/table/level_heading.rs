@@ -1,26 +1,7 @@
 //! Parser for levels that are written with their number: “Level 2”, “L2”, “2 – Defined”.
 
-use super::plain_header;
+use super::{plain_header, vocabulary::WORDS};
 
-/// Words before the number of a level.
-const WORDS: [&str; 16] = [
-    "level",
-    "maturity level",
-    "maturity",
-    "stage",
-    "tier",
-    "score",
-    "rating",
-    "option",
-    "stufe",
-    "reifegrad",
-    "reifegradstufe",
-    "grad",
-    "niveau",
-    "l",
-    "ml",
-    "mil",
-];
 /// Marks between the number and the name of a level.
 const MARKS: [char; 9] = ['-', '–', '—', ':', '.', ')', '(', '=', '_'];
 /// Highest number of a level. Higher ones may be years.
@@ -44,7 +25,9 @@ impl<'a> LevelHeading<'a> {
         let rest = from_number.trim_start_matches(is_digit);
         let number = from_number.strip_suffix(rest)?.parse().ok()?;
         let is_bare = word.is_empty();
-        if number > MAX_NUMBER || !(is_bare || WORDS.contains(&plain_header(word).as_str())) {
+        if number > MAX_NUMBER
+            || !(is_bare || WORDS.before_level.contains(&plain_header(word).as_str()))
+        {
             return None;
         }
         let name = rest.trim_start_matches(|it: char| it.is_whitespace() || MARKS.contains(&it));

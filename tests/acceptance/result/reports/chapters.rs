@@ -115,5 +115,5 @@ fn a_person_alone_need_not_agree_with_herself_on_an_exclusion() {
     ana.ok(&["answer", "A.7.2", "--na", "Paul's own words.", "--for", "Paul"]);
     assert_lacks(&ana.report(), &["Paul's own words."]);
     let german = ana.run(&["report", "-", "--language", "de"]);
-    assert_has(&german.err, &["no German texts"]);
+    assert_has(&german.err, &["no texts in the chosen language"]);
 }

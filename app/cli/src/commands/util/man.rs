@@ -2,7 +2,10 @@
 //! markup language that `man` reads.
 
 use clap::{Arg, Command};
-use muster_core::navigation::{help, screen::Screen};
+use muster_core::{
+    navigation::{help, screen::Screen},
+    text::i18n::Locale,
+};
 
 use crate::{
     output::{CliOutput, failure::Failure},
@@ -48,9 +51,10 @@ fn write_manual(mut muster: Command, shortcuts: &[(String, &str)]) -> String {
         "Folder with the organisations' data; --data-dir takes precedence.",
     );
     out.item("MUSTER_PASSPHRASE_FILE", "File with the passphrase of protected organisations.");
+    let codes = Locale::ALL.map(Locale::code).join(" or ");
     out.item(
         "MUSTER_LANGUAGE",
-        "Language of the window, and of reports and sheets without --language: en or de.",
+        &format!("Language of the window, and of reports and sheets without --language: {codes}."),
     );
     out.item("MUSTER_SYNC", "With the value manual, commands don't sync automatically.");
     out.item("NO_COLOR", "Help is printed without colours.");

@@ -1,10 +1,14 @@
 //! The messages of one language. Those of an area are parsed when the first of them is used. Messages without arguments
 //! are formatted once and cached.
 
-use std::{borrow::Cow, sync::OnceLock};
+use std::{
+    borrow::Cow,
+    sync::{LazyLock, OnceLock},
+};
 
 use fluent_bundle::{FluentArgs, FluentResource, concurrent::FluentBundle};
 use fluent_syntax::ast::Entry;
+use muster_base::include_languages;
 
 use super::Locale;
 
@@ -12,19 +16,19 @@ use super::Locale;
 struct MessageArea {
     /// Name of the files. Each key in them begins with it.
     name: &'static str,
-    english: &'static str,
-    german: &'static str,
+    /// The file of each language.
+    sources: [&'static str; Locale::COUNT],
 }
 
 macro_rules! area {
     ($name:literal) => {
-        area!($name, include_str!(concat!("../../../../../assets/locales/en/", $name, ".ftl")))
-    };
-    ($name:literal, $english:expr) => {
         MessageArea {
             name: $name,
-            english: $english,
-            german: include_str!(concat!("../../../../../assets/locales/de/", $name, ".ftl")),
+            sources: include_languages!(
+                include_str,
+                "../../../../../assets/locales",
+                concat!($name, ".ftl")
+            ),
         }
     };
 }
@@ -50,7 +54,7 @@ const AREAS: &[MessageArea] = &[
     area!("details"),
     area!("dropped"),
     area!("early"),
-    area!("errors", ""),
+    area!("errors"),
     area!("explain"),
     area!("files"),
     area!("folder"),
@@ -108,12 +112,11 @@ struct AreaMessages {
 
 impl AreaMessages {
     fn read(area: &MessageArea, language: Locale) -> Self {
-        let (locale, source, transform): (_, _, fn(&str) -> Cow<'_, str>) = match language {
-            Locale::English => ("en", area.english, join_lines),
-            Locale::German => ("de", area.german, join_lines),
-            Locale::Pseudo => ("en", area.english, accented),
-        };
-        let mut bundle = FluentBundle::new_concurrent(locale.parse().into_iter().collect());
+        let source = language.pick(area.sources);
+        let transform: fn(&str) -> Cow<'_, str> =
+            if language == Locale::Pseudo { accented } else { join_lines };
+        let mut bundle =
+            FluentBundle::new_concurrent(language.code().parse().into_iter().collect());
         // Marks of the writing direction around arguments would be drawn as boxes.
         bundle.set_use_isolating(false);
         bundle.set_transform(Some(transform));
@@ -145,14 +148,10 @@ pub(super) struct MessageCatalog {
 impl MessageCatalog {
     /// Returns the messages of `language`.
     pub(super) fn new(language: Locale) -> &'static Self {
-        static ENGLISH: MessageCatalog = MessageCatalog::unparsed(Locale::English);
-        static GERMAN: MessageCatalog = MessageCatalog::unparsed(Locale::German);
+        static CATALOGS: LazyLock<[MessageCatalog; Locale::COUNT]> =
+            LazyLock::new(|| Locale::ALL.map(MessageCatalog::unparsed));
         static PSEUDO: MessageCatalog = MessageCatalog::unparsed(Locale::Pseudo);
-        match language {
-            Locale::English => &ENGLISH,
-            Locale::German => &GERMAN,
-            Locale::Pseudo => &PSEUDO,
-        }
+        if language == Locale::Pseudo { &PSEUDO } else { language.pick(CATALOGS.each_ref()) }
     }
 
     /// Returns a catalog of which no area is parsed yet.
@@ -181,10 +180,7 @@ impl MessageCatalog {
 
     /// Returns an English sentence that is no message. The pseudo locale changes it as it does a message.
     pub(super) fn untranslated(&self, english: String) -> String {
-        match self.language {
-            Locale::English | Locale::German => english,
-            Locale::Pseudo => format!("[{}]", accented(&english)),
-        }
+        if self.language == Locale::Pseudo { format!("[{}]", accented(&english)) } else { english }
     }
 
     /// Returns the message `key` with `args`; `None` if there is no such message, or an argument is missing.
@@ -196,10 +192,7 @@ impl MessageCatalog {
         if !errors.is_empty() {
             return None;
         }
-        Some(match self.language {
-            Locale::English | Locale::German => text.into_owned(),
-            Locale::Pseudo => format!("[{text}]"),
-        })
+        Some(if self.language == Locale::Pseudo { format!("[{text}]") } else { text.into_owned() })
     }
 }
 
@@ -250,7 +243,7 @@ mod tests {
     #[test]
     fn every_message_file_can_be_parsed() {
         for area in AREAS {
-            for source in [area.english, area.german] {
+            for source in area.sources {
                 let read = FluentResource::try_new(source.to_owned());
                 assert!(read.is_ok(), "{:?}", read.map_err(|(_, errors)| errors));
             }
@@ -272,7 +265,7 @@ mod tests {
     #[test]
     fn every_key_leads_to_its_area() {
         assert!(AREAS.is_sorted_by_key(|it| it.name));
-        for language in [Locale::English, Locale::German] {
+        for language in Locale::ALL {
             for (position, key) in keys(MessageCatalog::new(language)) {
                 assert_eq!(area_of(key), Some(position), "{key}");
             }

@@ -1,8 +1,10 @@
 //! Language settings: the user's choice, the system's language, and the locale that results.
 
+use muster_base::language::Locale;
 use serde::{Deserialize, Serialize};
 
-/// Environment variable that overrides settings and system: `en`, `de`, or `pseudo` for tests of the window.
+/// Environment variable that overrides settings and system: a code such as `de`, or `pseudo`
+/// for tests of the window.
 const LANGUAGE_VARIABLE: &str = "MUSTER_LANGUAGE";
 
 /// Choice of a language on the Settings page.
@@ -12,18 +14,9 @@ pub enum LanguageSetting {
     /// The language of the system, or English if it isn't supported.
     #[default]
     System,
-    English,
-    German,
-}
-
-/// A language in which Muster can be used.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum Locale {
-    #[default]
-    English,
-    German,
-    /// English with accents, longer and in brackets. It reveals text that isn't translated or doesn't fit.
-    Pseudo,
+    /// A language, which is stored by its name alone.
+    #[serde(untagged)]
+    Chosen(Locale),
 }
 
 /// Language settings of the environment.
@@ -35,36 +28,10 @@ pub struct SystemLocale {
     pub forced: Option<Locale>,
 }
 
-impl Locale {
-    pub(super) const fn to_number(self) -> u8 {
-        match self {
-            Self::English => 0,
-            Self::German => 1,
-            Self::Pseudo => 2,
-        }
-    }
-
-    pub(super) const fn from_number(number: u8) -> Self {
-        match number {
-            1 => Self::German,
-            2 => Self::Pseudo,
-            _ => Self::English,
-        }
-    }
-
-    /// Returns its code in files.
-    pub fn code(self) -> &'static str {
-        match self {
-            Self::English | Self::Pseudo => "en",
-            Self::German => "de",
-        }
-    }
-
-    /// Parses the name of a system's locale, such as `de_AT.UTF-8`.
-    fn parse_system_name(locale: &str) -> Self {
-        let language = locale.split(['_', '-', '.', '@']).next().unwrap_or_default();
-        if language.eq_ignore_ascii_case("de") { Self::German } else { Self::English }
-    }
+/// Parses the name of a system's locale, such as `de_AT.UTF-8`. It is English if Muster lacks it.
+fn parse_system_name(locale: &str) -> Locale {
+    let language = locale.split(['_', '-', '.', '@']).next().unwrap_or_default();
+    Locale::from_code(&language.to_ascii_lowercase()).unwrap_or(Locale::English)
 }
 
 impl SystemLocale {
@@ -79,20 +46,17 @@ impl SystemLocale {
         let read = |name: &str| variable(name).filter(|it| !it.is_empty());
         let locale = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(read);
         let forced = read(LANGUAGE_VARIABLE).and_then(|it| match it.as_str() {
-            "en" => Some(Locale::English),
-            "de" => Some(Locale::German),
             "pseudo" => Some(Locale::Pseudo),
-            _ => None,
+            code => Locale::from_code(code),
         });
-        Self { system: locale.map_or(Locale::English, |it| Locale::parse_system_name(&it)), forced }
+        Self { system: locale.map_or(Locale::English, |it| parse_system_name(&it)), forced }
     }
 
     /// Returns the locale for the setting `chosen`.
     pub fn locale(self, chosen: LanguageSetting) -> Locale {
         self.forced.unwrap_or(match chosen {
             LanguageSetting::System => self.system,
-            LanguageSetting::English => Locale::English,
-            LanguageSetting::German => Locale::German,
+            LanguageSetting::Chosen(locale) => locale,
         })
     }
 }
@@ -125,13 +89,26 @@ mod tests {
     }
 
     #[test]
+    fn the_setting_is_stored_as_one_word() {
+        for (setting, stored) in [
+            (LanguageSetting::System, "system"),
+            (LanguageSetting::Chosen(Locale::English), "english"),
+            (LanguageSetting::Chosen(Locale::German), "german"),
+        ] {
+            assert_eq!(serde_json::to_value(setting).unwrap(), stored);
+            assert_eq!(serde_json::from_value::<LanguageSetting>(stored.into()).unwrap(), setting);
+        }
+    }
+
+    #[test]
     fn the_setting_overrides_the_system_and_the_variable_overrides_both() {
         let german = system_locale(&[("LANG", "de_DE")]);
-        assert_eq!(german.locale(LanguageSetting::English), Locale::English);
+        assert_eq!(german.locale(LanguageSetting::Chosen(Locale::English)), Locale::English);
         let forced = system_locale(&[("LANG", "de_DE"), (LANGUAGE_VARIABLE, "pseudo")]);
-        assert_eq!(forced.locale(LanguageSetting::German), Locale::Pseudo);
+        assert_eq!(forced.locale(LanguageSetting::Chosen(Locale::German)), Locale::Pseudo);
         assert_eq!(
-            system_locale(&[(LANGUAGE_VARIABLE, "klingon")]).locale(LanguageSetting::German),
+            system_locale(&[(LANGUAGE_VARIABLE, "klingon")])
+                .locale(LanguageSetting::Chosen(Locale::German)),
             Locale::German
         );
     }

@@ -2,7 +2,7 @@
 
 use super::{
     AnswerForm, AskedQuestions, line_text::LineText, normalize, numbered_list::split_item,
-    statement::SEPARATORS,
+    statement::SEPARATORS, vocabulary::WORDS,
 };
 
 /// Characters of lists and emphasis that may precede a name.
@@ -116,7 +116,7 @@ impl AskedQuestions {
         let end = first
             .rest
             .without_leading(&[' '])
-            .strip_any(&["-", "to", "bis"])?
+            .strip_any(&WORDS.question_range)?
             .without_leading(&[' ']);
         let is_word = end.normalized().starts_with(char::is_alphabetic);
         self.find_name(end).filter(|it| is_word && it.question > first.question)

@@ -3,11 +3,13 @@
 //! A leading number is a level, and the words after it are a note. The line stays open if the number is part of a word,
 //! a date, a range or another scale, or if it may count the next word. A word inside a sentence is never a level.
 
+use muster_base::language::is_listed;
 use muster_formats::answers::{means_dont_know, states_other_level};
 
 use super::{
     AnswerForm, AskedLevel, AskedQuestion,
     line_text::{LineText, words_of},
+    vocabulary::WORDS,
 };
 use crate::response::AnswerDoubt;
 
@@ -55,45 +57,6 @@ const MAX_DONT_KNOW_WORDS: usize = 4;
 /// Maximum number of digits in a level or percentage. Years are longer.
 const MAX_DIGITS: usize = 3;
 
-/// Names of months, except “may”, which is also a verb.
-const MONTHS: &str = "january february march april june july august september october november december \
-    januar februar märz mai juni juli oktober dezember";
-
-/// The words for levels and for other answers that requests use.
-const LEVEL: &[&str] = &["level", "stufe", "reifegrad"];
-/// The numbers from 1 in words.
-const NUMERALS: [[&str; 2]; 5] =
-    [["one", "eins"], ["two", "zwei"], ["three", "drei"], ["four", "vier"], ["five", "fünf"]];
-/// Words between the ends of a range.
-const RANGE: &[&str] = &["to", "or", "and", "bis", "oder", "und"];
-/// Words after a range that show that it counts nothing: “two to three I think”.
-const HEDGES: &[&str] = &[
-    "i",
-    "maybe",
-    "perhaps",
-    "probably",
-    "roughly",
-    "depending",
-    "ich",
-    "denke",
-    "glaube",
-    "schätze",
-    "würde",
-    "vielleicht",
-    "ungefähr",
-    "je",
-];
-/// First words of a note that puts its level into the future, or offers another.
-const NOT_YET: &[&str] =
-    &["planned", "by the end", "or rather", "geplant", "bis ende", "oder eher"];
-const NOT_APPLICABLE: &[&str] = &["n/a", "not applicable", "entfällt", "trifft nicht zu"];
-/// Words that a number can't count, so that a space is enough before them: “1 the alarm failed”, but not “4 people”.
-const UNCOUNTABLE: &[&str] = &[
-    "the", "we", "our", "there", "no", "not", "only", "because", "they", "this is", "never",
-    "nobody", "nothing", "usually", "mostly", "nie", "niemand", "nichts", "meistens", "die", "das",
-    "wir", "es", "kein", "keine", "nicht", "nur", "weil",
-];
-
 /// Reads the answer to `question` in `text`.
 pub(super) fn read<'a>(text: LineText<'a>, question: &AskedQuestion) -> Reading<'a> {
     let is_text = matches!(question.form, AnswerForm::Words);
@@ -110,7 +73,7 @@ pub(super) fn read<'a>(text: LineText<'a>, question: &AskedQuestion) -> Reading<
     if let Some(rest) = strip_dont_know(text).filter(is_answer) {
         return without_level(Statement::DontKnow, rest);
     }
-    if let Some(rest) = text.strip_any(NOT_APPLICABLE) {
+    if let Some(rest) = text.strip_any(&WORDS.not_applicable) {
         return read_not_applicable(rest.without_leading(SEPARATORS), question);
     }
     match &question.form {
@@ -145,7 +108,7 @@ fn without_tag<'a>(text: LineText<'a>, question: &AskedQuestion) -> LineText<'a>
     let Some((tag, _)) = text.normalized().split_once([']', ':']) else { return text };
     let rest = text.after(tag.len() + 1).without_leading(SEPARATORS);
     let is_answer = tag.contains(char::is_numeric)
-        || strip_dont_know(text).or(text.strip_any(NOT_APPLICABLE)).is_some()
+        || strip_dont_know(text).or(text.strip_any(&WORDS.not_applicable)).is_some()
         || matches!(&question.form, AnswerForm::Levels(levels) if strip_label(text, levels).is_some());
     let is_tag = !is_answer && tag.split_whitespace().count() <= MAX_TAG_WORDS;
     let has_number = split_number(rest).is_some_and(|(_, after)| is_set_off(after));
@@ -166,7 +129,7 @@ fn with_note(statement: Statement, rest: LineText<'_>) -> Reading<'_> {
     let after = |sign: char| rest.normalized().strip_prefix(sign).unwrap_or_default();
     let is_compound =
         after('-').starts_with(char::is_alphanumeric) || after(':').starts_with(char::is_numeric);
-    let may_count = !is_set_off(rest) && note.strip_any(UNCOUNTABLE).is_none();
+    let may_count = !is_set_off(rest) && note.strip_any(&WORDS.uncountable).is_none();
     let comment = if clause.is_empty() { "" } else { note.typed().trim_end_matches([',', ';']) };
     Reading {
         statement: Some(statement),
@@ -195,13 +158,13 @@ fn read_not_applicable<'a>(reason: LineText<'a>, question: &AskedQuestion) -> Re
         statement: Some(Statement::NotApplicable(reason.typed().to_owned())),
         comment: "",
         // “Not applicable yet” means that nothing is in place.
-        doubt: (may_have_level || reason.strip_any(&["yet"]).is_some())
+        doubt: (may_have_level || reason.strip_any(&WORDS.yet).is_some())
             .then_some(AnswerDoubt::Unclear),
     }
 }
 
 fn read_level<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Reading<'a> {
-    let start = text.strip_any(LEVEL).unwrap_or(text).without_leading(SEPARATORS);
+    let start = text.strip_any(&WORDS.level).unwrap_or(text).without_leading(SEPARATORS);
     let index_of = |number: &str| levels.iter().position(|it| it.number == number);
     let first = match split_number(start).or_else(|| split_share(start, levels)) {
         Some((number, rest)) if rest.is_empty() && index_of(number).is_none() => {
@@ -236,7 +199,7 @@ fn read_level<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Reading<'a> {
 fn takes_level_back(rest: LineText<'_>) -> bool {
     let note = rest.without_leading(SEPARATORS).without_leading(&['(']);
     let count_words = |text: LineText<'_>| words_of(text.normalized()).split_whitespace().count();
-    note.strip_any(NOT_YET).is_some()
+    note.strip_any(&WORDS.not_yet).is_some()
         || strip_dont_know(note).is_some_and(|it| count_words(it) <= 1)
 }
 
@@ -245,7 +208,7 @@ fn takes_level_back(rest: LineText<'_>) -> bool {
 fn names_rival(rest: LineText<'_>, level: usize, levels: &[AskedLevel]) -> bool {
     let plain = words_of(rest.normalized());
     let words: Vec<&str> = plain.split_whitespace().collect();
-    let is_link = |word: &str| RANGE.contains(&word) || HEDGES.contains(&word);
+    let is_link = |word: &str| WORDS.range.contains(&word) || WORDS.hedges.contains(&word);
     let is_rival = |other: &AskedLevel| {
         let position = words.iter().position(|it| *it == other.number);
         let before = words.get(..position.unwrap_or(0)).unwrap_or_default();
@@ -277,18 +240,20 @@ fn continues_number(rest: LineText<'_>) -> bool {
     let mut clauses = rest.without_leading(SEPARATORS).normalized().split([',', ';', '.', ')']);
     let clause = words_of(clauses.next().unwrap_or_default());
     let words: Vec<&str> = clause.split_whitespace().collect();
-    let is_numeral = |word: &str| NUMERALS.iter().any(|it| it.contains(&word));
-    let is_number = |word: &str| {
-        word.parse::<u8>().is_ok() || is_numeral(word) || matches!(word, "ten" | "zehn")
-    };
+    let is_numeral = |word: &str| WORDS.numerals.values().any(|it| it.contains(&word));
+    let is_number =
+        |word: &str| word.parse::<u8>().is_ok() || is_numeral(word) || is_listed(word, WORDS.ten);
     let is_date = rest.normalized().starts_with('.')
-        && words.first().is_some_and(|word| MONTHS.split(' ').any(|it| it == *word));
-    let is_range = words.split(|it| HEDGES.contains(it)).any(|part| {
-        matches!(*part, [.., low, link, high] if is_numeral(low) && RANGE.contains(&link) && is_numeral(high))
+        && words.first().is_some_and(|word| is_listed(word, WORDS.months));
+    let is_range = words.split(|it| WORDS.hedges.contains(it)).any(|part| {
+        matches!(*part, [.., low, link, high] if is_numeral(low) && WORDS.range.contains(&link) && is_numeral(high))
     });
-    let names_scale = matches!(words[..], ["of" | "von", top, ..] | ["max", top] | [top, "being", ..] if is_number(top))
-        || words.windows(3).any(|it| {
-            matches!(*it, ["out" | "scale" | "skala", "of" | "from" | "to" | "von" | "bis", end] if is_number(end))
+    let begins_with_scale = matches!(words[..], [of, top, ..] if is_listed(of, WORDS.before_top) && is_number(top))
+        || matches!(words[..], [max, top] if is_listed(max, WORDS.maximum) && is_number(top))
+        || matches!(words[..], [top, being, ..] if is_number(top) && is_listed(being, WORDS.after_top));
+    let names_scale = begins_with_scale
+        || words.array_windows().any(|&[scale, link, end]| {
+            is_listed(scale, WORDS.scale) && is_listed(link, WORDS.after_scale) && is_number(end)
         });
     is_date || is_range || names_scale
 }
@@ -298,8 +263,8 @@ fn has_number_of(note: LineText<'_>, level: &AskedLevel) -> bool {
     let plain = words_of(note.normalized());
     let words: Vec<&str> = plain.split_whitespace().collect();
     let is_numeral = |word: &str| {
-        let index = NUMERALS.iter().position(|it| it.contains(&word));
-        index.is_some_and(|it| level.number.parse::<usize>() == Ok(it + 1))
+        let found = WORDS.numerals.iter().find(|(_, names)| names.contains(&word));
+        found.is_some_and(|(number, _)| level.number.parse::<u8>() == Ok(*number))
     };
     words.contains(&level.number.as_str())
         || matches!(words[..], [last] | [_, last] if is_numeral(last))
@@ -343,8 +308,8 @@ fn split_number(text: LineText<'_>) -> Option<(&str, LineText<'_>)> {
 }
 
 /// Like [`split_number`] for a number in words. It has to stand alone: “one of our sites” names no level.
-fn split_numeral(text: LineText<'_>) -> Option<(usize, LineText<'_>)> {
-    let found = (1..).zip(NUMERALS).find_map(|(n, words)| Some((n, text.strip_any(&words)?)));
+fn split_numeral(text: LineText<'_>) -> Option<(u8, LineText<'_>)> {
+    let found = WORDS.numerals.iter().find_map(|(n, words)| Some((*n, text.strip_any(words)?)));
     found.filter(|(_, rest)| rest.without_leading(SEPARATORS).is_empty())
 }
 

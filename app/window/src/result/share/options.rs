@@ -66,8 +66,8 @@ fn draw_format_choice(ui: &mut Ui, options: &mut ReportForm) {
 
 fn draw_language_choice(ui: &mut Ui, options: &mut ReportForm) {
     section(ui, tr!("settings-language"), |ui| {
-        let languages = [Locale::English, Locale::German];
-        let names = [tr!("settings-language-english"), tr!("settings-language-german")];
+        let languages = Locale::ALL;
+        let names = languages.map(|it| it.conventions().name);
         let current = options.report_language();
         let chosen = languages.iter().position(|it| it.code() == current.code());
         let pressed = picker::segmented(ui, tr!("report-language"), &names, chosen);

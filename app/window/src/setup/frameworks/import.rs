@@ -319,10 +319,7 @@ fn parse_again(
 
 /// Draws a note that the following texts are only available in English, if the window has another language.
 fn draw_english_note(ui: &mut Ui) {
-    match i18n::current_locale() {
-        Locale::English => {}
-        Locale::German | Locale::Pseudo => {
-            text::caption(ui, tr!("labels-only-english"));
-        }
+    if i18n::current_locale() != Locale::English {
+        text::caption(ui, tr!("labels-only-english"));
     }
 }

@@ -4,7 +4,10 @@ use muster_base::exact::Exact;
 use muster_scoring::framework::{Scale, ScaleOption};
 use serde::Serialize;
 
-use crate::answers::{is_one_of, words};
+use crate::{
+    answers::{is_one_of, words},
+    table::vocabulary::WORDS,
+};
 
 /// The ends of the scale on which a table gives numbers. For grades, `worst` is the higher number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -44,8 +47,8 @@ impl SourceScale {
             let mut labels = level.into_iter().flat_map(|it| it.label.values());
             is_one_of(name, usual) || labels.any(|it| words(it).next().as_deref() == Some(name))
         };
-        let is_reversed = means(lowest, scale.levels().last(), "best beste highest good gut")
-            || means(highest, scale.levels().next(), "worst lowest poor schlecht");
+        let is_reversed = means(lowest, scale.levels().last(), WORDS.best)
+            || means(highest, scale.levels().next(), WORDS.worst);
         let (worst, best) = if is_reversed { (highest, lowest) } else { (lowest, highest) };
         (lowest <= 1 && highest > 1).then_some(Self { worst, best })
     }

@@ -1,48 +1,16 @@
-//! The usual words for a status, such as “partly implemented”, in English and German.
+//! The usual words for a status, such as “partly implemented”.
 
+use muster_base::language::is_listed;
 use muster_scoring::framework::Scale;
 
 use super::LevelChoice;
-use crate::answers::{is_one_of, survey, words};
+use crate::{
+    answers::{is_one_of, survey, words},
+    table::vocabulary::WORDS,
+};
 
 /// Most words of a status, such as “not yet fully implemented”.
 const MAX_WORDS: usize = 4;
-
-/// Words that show a text to be about the assessment itself or about a change, or to have a reservation.
-const NO_STATUS: &str = "answer response data rated asked tested verified required scope assessed evaluated reviewed answered \
-    applicable but aber bewertet changed geändert verändert";
-
-/// The words for each status. The first line with a word of the text decides, so “not implemented” isn't met.
-const STATUS_WORDS: [(Status, &str); 6] = [
-    (Status::Partly, "partial partially partly teilweise"),
-    (
-        Status::NotMet,
-        "no not non none missing absent gap noncompliant nonconformity nonconforming unmet fail failed ineffective nein nicht offen",
-    ),
-    (Status::Planned, "planned geplant"),
-    (Status::Partly, "part parts progress some improvement teils"),
-    (Status::Mostly, "most substantially largely mostly almost nearly fast weitgehend überwiegend"),
-    (
-        Status::Met,
-        "yes full fully compliant conformant conforming conforms implemented complete completed done demonstrated met meets achieved \
-        effective pass passed ja erfüllt umgesetzt",
-    ),
-];
-
-/// Words that turn “implemented” into its opposite. An apostrophe ends a word, so “isn't” begins with “isn”.
-const DENIALS: &str = "never cannot isn isnt aren arent wasn hasn haven won can un nie niemals";
-
-/// Words before “implemented” that make it a plan.
-const INTENTIONS: &str =
-    "to will shall should must need needs yet soll sollte wird werden muss noch";
-
-/// Words after “implemented” that make it a plan, together with a number or one of [`LATER`].
-const DEADLINES: &str = "by until next soon later bis ab bald";
-const LATER: &str = "end next soon later ende bald";
-
-/// Words before “implemented” that don't weaken it.
-const HARMLESS: &str = "is are was has have been already now all well the control controls requirement requirements \
-    status documented approved and successfully completely totally 100 ist sind wurde bereits schon voll vollständig komplett";
 
 /// The state of a requirement, whatever the scale.
 #[derive(Debug, Clone, Copy)]
@@ -59,20 +27,20 @@ impl Status {
     fn of_phrase(text: &str) -> Option<Self> {
         let words: Vec<String> = words(text).collect();
         let has = |list: &str| list.split(' ').any(|it| words.iter().any(|word| word == it));
-        let says_yes_and_no = has("yes ja") && has("no not nein nicht");
-        if is_sentence(text) || has(NO_STATUS) || says_yes_and_no {
+        let says_yes_and_no = has(WORDS.yes_in_phrase) && has(WORDS.no_in_phrase);
+        if is_sentence(text) || has(WORDS.no_status) || says_yes_and_no {
             return None;
         }
-        if is_one_of(text, "nogap nogaps inplace") {
+        if is_one_of(text, WORDS.wholly_met) {
             return Some(Self::Met);
         }
         if denies_a_noun(text) {
             return None;
         }
-        if has("not") && has("fully") {
+        if has(WORDS.not_before_fully) && has(WORDS.fully) {
             return Some(Self::Partly);
         }
-        let (status, list) = STATUS_WORDS.into_iter().find(|(_, list)| has(list))?;
+        let (status, list) = status_words().into_iter().find(|(_, list)| has(list))?;
         Some(match status {
             Self::Met | Self::Mostly => Self::qualified(&words, list).unwrap_or(status),
             Self::NotMet | Self::Planned | Self::Partly => status,
@@ -84,15 +52,15 @@ impl Status {
     fn qualified(words: &[String], list: &str) -> Option<Self> {
         let is_in = |list: &str, word: &String| list.split(' ').any(|it| it == word);
         let (before, rest) = words.split_at(words.iter().position(|it| is_in(list, it))?);
-        if words.iter().any(|it| is_in(DENIALS, it)) {
+        if words.iter().any(|it| is_in(WORDS.denial, it)) {
             Some(Self::NotMet)
-        } else if before.iter().any(|it| is_in(INTENTIONS, it))
-            || rest.iter().any(|it| is_in(DEADLINES, it))
-                && rest.iter().any(|it| it.contains(char::is_numeric) || is_in(LATER, it))
+        } else if before.iter().any(|it| is_in(WORDS.intention, it))
+            || rest.iter().any(|it| is_in(WORDS.deadline, it))
+                && rest.iter().any(|it| it.contains(char::is_numeric) || is_in(WORDS.later, it))
         {
             Some(Self::Planned)
         } else {
-            before.iter().any(|it| !is_in(HARMLESS, it)).then_some(Self::Partly)
+            before.iter().any(|it| !is_in(WORDS.harmless, it)).then_some(Self::Partly)
         }
     }
 
@@ -113,6 +81,19 @@ impl Status {
     }
 }
 
+/// Returns the words for each status. The first list with a word of the text decides, so “not
+/// implemented” isn't met.
+fn status_words() -> [(Status, &'static str); 6] {
+    [
+        (Status::Partly, WORDS.partly),
+        (Status::NotMet, WORDS.not_met),
+        (Status::Planned, WORDS.only_planned),
+        (Status::Partly, WORDS.vaguely_partly),
+        (Status::Mostly, WORDS.mostly),
+        (Status::Met, WORDS.met),
+    ]
+}
+
 /// Returns whether “no” belongs to the word after it. The meaning then depends on that word: “no backups” is bad, and
 /// “no incidents” is good.
 fn denies_a_noun(text: &str) -> bool {
@@ -127,7 +108,7 @@ fn denies_a_noun(text: &str) -> bool {
 /// Returns the number of the level that `text` stands for. It tries the steps of a survey, a plain yes or no, the initials
 /// of a label, and then the words for a status.
 pub(in crate::answers) fn by_word(scale: &Scale, text: &str) -> Option<usize> {
-    let step = survey::find_step(text).filter(|_| scale.levels().count() == survey::STEPS.len());
+    let step = survey::find_step(text).filter(|_| scale.levels().count() == survey::STEP_COUNT);
     let plain = yes_or_no(text).map(|is_yes| if is_yes { Status::Met } else { Status::NotMet });
     let position = step
         .or_else(|| Some(plain?.position(scale)))
@@ -152,23 +133,25 @@ pub(in crate::answers) fn is_sentence(text: &str) -> bool {
 
 /// Returns whether `text` is a plain yes or a plain no; `None` if it is neither.
 pub(in crate::answers) fn yes_or_no(text: &str) -> Option<bool> {
-    match text.trim().trim_end_matches('.').to_lowercase().as_str() {
-        "yes" | "y" | "ja" | "true" => Some(true),
-        "no" | "n" | "nein" | "false" => Some(false),
-        _ => None,
+    let word = text.trim().trim_end_matches('.').to_lowercase();
+    if is_listed(&word, WORDS.yes) {
+        Some(true)
+    } else if is_listed(&word, WORDS.no) {
+        Some(false)
+    } else {
+        None
     }
 }
 
 /// Reads the usual words for “not applicable” and “don't know”.
 pub(in crate::answers) fn without_level(text: &str) -> Option<LevelChoice> {
-    match words(text).collect::<String>().as_str() {
-        "na" | "notapplicable" | "nanotapplicable" | "notapplicablena" | "excluded"
-        | "nichtanwendbar" | "trifftnichtzu" | "entfällt" => Some(LevelChoice::NotApplicable),
-        "unknown" | "dk" | "idontknow" | "weißichnicht" | "dontknow" | "unbekannt"
-        | "weißnicht" | "idonotknow" | "donotknow" | "notknown" | "noidea" | "notsure"
-        | "iamnotsure" | "imnotsure" | "noopinion" | "ichweißnicht" | "ichweißesnicht"
-        | "dunno" | "keineahnung" | "weissnicht" => Some(LevelChoice::DontKnow),
-        _ => None,
+    let plain: String = words(text).collect();
+    if is_listed(&plain, WORDS.not_applicable) {
+        Some(LevelChoice::NotApplicable)
+    } else if is_listed(&plain, WORDS.dont_know) {
+        Some(LevelChoice::DontKnow)
+    } else {
+        None
     }
 }
 

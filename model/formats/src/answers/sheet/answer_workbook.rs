@@ -16,8 +16,8 @@ use rust_xlsxwriter::{
 };
 
 use super::{
-    EXPORTED, RESPONDENT, SheetForm, SheetLanguage, dimension_titles, exported_state, find_option,
-    level_text, question_names, row,
+    EXPORTED, RESPONDENT, SheetForm, dimension_titles, exported_state, find_option, level_text,
+    question_names, row,
 };
 use crate::table::cell;
 
@@ -68,10 +68,7 @@ pub fn write_workbook(
     let dimensions = dimension_titles(framework);
     let level_lists = LevelLists::new(framework, questions, &[]);
     let sheet = book.add_worksheet();
-    sheet.set_name(match language {
-        SheetLanguage::English => "Answers",
-        SheetLanguage::German => "Antworten",
-    })?;
+    sheet.set_name(language.answers_tab())?;
     let header_format = Format::new().set_bold().set_background_color(0xE6_EBFA).set_text_wrap();
     for (column, (name, heading, width)) in (0..).zip(&headings) {
         sheet.set_column_width(column, *width)?;

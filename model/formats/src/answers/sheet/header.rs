@@ -5,54 +5,11 @@ use std::{collections::BTreeMap, sync::LazyLock};
 use super::{COLUMNS, EXPORTED, RESPONDENT, REVIEW, SheetProblem};
 use crate::{
     answers::{ColumnMeaning, language::answer_column},
-    table::{SourceTable, TableRow, cell, plain_header},
+    table::{SourceTable, TableRow, cell, plain_header, vocabulary::WORDS},
 };
-
-/// Alternative names of columns, normalised by [`plain_header`].
-const OTHER_NAMES: [(&str, &[&str]); 10] = [
-    ("question", &["id", "question id", "ref"]),
-    ("level", &["answer level", "your answer", "ihre antwort", "stufe", "reifegrad"]),
-    ("na", &["not applicable", "not applicable because", "n a", "trifft nicht zu weil"]),
-    ("dont_know", &["don t know"]),
-    (
-        "note",
-        &[
-            "comment",
-            "note optional",
-            "notiz optional",
-            "comments",
-            "notes",
-            "remark",
-            "remarks",
-            "kommentar",
-            "bemerkung",
-            "anmerkung",
-        ],
-    ),
-    ("basis", &["known by", "grundlage"]),
-    ("date", &["tested on"]),
-    ("evidence", &["nachweis"]),
-    ("text", &["answer", "answer in words", "antwort", "antwort in worten"]),
-    (EXPORTED, &["state at export"]),
-];
-/// Names of columns that are ignored.
-const IGNORED_COLUMNS: [&str; 9] = [
-    "dimension",
-    "title",
-    "how it counts",
-    "levels",
-    "reifegrade",
-    "frage",
-    "target",
-    "last time",
-    "letztes mal",
-];
 
 /// Columns about the origin of the answers.
 const ORIGIN_COLUMNS: [&str; 3] = [RESPONDENT, REVIEW, EXPORTED];
-
-/// German name of the column with the text of a question. It identifies the question if no other column does.
-const QUESTION_TEXT: &str = "frage";
 
 /// Positions of the columns by name.
 #[derive(Debug, Clone)]
@@ -70,21 +27,22 @@ fn find_column(name: &str) -> Option<&'static str> {
     let name = plain_header(name);
     let column = BY_PLAIN_NAME.get(&name).copied();
     let by_other_name = || {
-        let found = OTHER_NAMES.iter().find(|(_, others)| others.contains(&name.as_str()));
+        let found =
+            WORDS.other_column_names.iter().find(|(_, others)| others.contains(&name.as_str()));
         found.map(|(column, _)| *column)
     };
     let is_read = |it: &&str| COLUMNS.contains(it) || ORIGIN_COLUMNS.contains(it);
     column
         .or_else(by_other_name)
         .or_else(|| answer_column(&name).filter(is_read))
-        .or_else(|| (name == QUESTION_TEXT).then_some("question"))
+        .or_else(|| WORDS.question_text_columns.contains(&name.as_str()).then_some("question"))
 }
 
 /// Returns whether a column is for information only.
 fn is_ignored(name: &str) -> bool {
-    IGNORED_COLUMNS.contains(&name)
+    WORDS.ignored_columns.contains(&name)
         || answer_column(name)
-            .is_some_and(|it| IGNORED_COLUMNS.contains(&plain_header(it).as_str()))
+            .is_some_and(|it| WORDS.ignored_columns.contains(&plain_header(it).as_str()))
 }
 
 /// Returns whether a row contains the name of the question column and of at least one column with content.
@@ -118,7 +76,8 @@ impl SheetHeader {
         let mut problems = Vec::new();
         for (index, name) in table.header.iter().enumerate() {
             let plain = plain_header(name);
-            let is_needed = plain == QUESTION_TEXT && !identifies_questions;
+            let is_needed =
+                WORDS.question_text_columns.contains(&plain.as_str()) && !identifies_questions;
             let is_replaced = has_ids && ["question", "ref"].contains(&plain.as_str());
             if plain.is_empty() || (is_ignored(&plain) && !is_needed) || is_replaced {
                 continue;

@@ -125,7 +125,8 @@ fn a_german_sheet_is_read_in_both_languages() {
         with_scale.iter().zip(1..=5).map(|(it, n)| (it.id.clone(), answer(n))).collect();
     let unknown = Answer { basis: AnswerBasis::Documented, ..Answer::new(AnswerValue::DontKnow) };
     answers.insert(with_scale[0].id.clone(), unknown);
-    let form = SheetForm { language: SheetLanguage::German, ..SheetForm::default() };
+    let language = SheetLanguage(muster_base::language::Locale::German);
+    let form = SheetForm { language, ..SheetForm::default() };
     let book = write_workbook(&german, &with_scale, &answers, form).unwrap();
     let table = books::read_sheets(&SourceFile { path: "", bytes: &book }).unwrap().swap_remove(0);
     let headings = table.header.join("; ");
