@@ -14,7 +14,7 @@
 
 #let running = {
   set text(size: 8pt, fill: muted)
-  if data.draft != none { text(fill: warm-ink, weight: 600, data.draft) }
+  if data.status_notice != none { text(fill: warm-ink, weight: 600, data.status_notice) }
   h(1fr)
   data.marking
 }

@@ -62,7 +62,7 @@ fn read_all_answers(bencher: Bencher<'_, '_>, size: usize) {
 }
 
 #[divan::bench(args = QUESTION_COUNTS)]
-fn draft_one_answer(bencher: Bencher<'_, '_>, size: usize) {
+fn prepare_one_answer(bencher: Bencher<'_, '_>, size: usize) {
     let (lane, _) = lane_of(size);
     let answer = answer(7, 8);
     bencher.bench_local(|| Lane(black_box(lane)).prepare_edit(Timestamp(1), &answer));

@@ -4,7 +4,7 @@ use muster_base::ids::{StreamId, WorkspaceId};
 use muster_sync::{
     format::{
         envelope::{
-            EnvelopeDraft, EnvelopeKind, NO_PREV, SealedEnvelope, VerifiedEnvelope, seal_envelope,
+            EnvelopeKind, HeaderFields, NO_PREV, SealedEnvelope, VerifiedEnvelope, seal_envelope,
         },
         keys::{ContentKey, identity::Identity},
     },
@@ -30,7 +30,7 @@ fn envelopes(count: u32) -> Vec<VerifiedEnvelope> {
     let mut written: Vec<VerifiedEnvelope> = Vec::new();
     for seq in 1..=count {
         let prev = written.last().map_or(NO_PREV, VerifiedEnvelope::id);
-        let draft = EnvelopeDraft {
+        let fields = HeaderFields {
             seq,
             prev,
             stream: StreamId::CONTROL,
@@ -38,7 +38,7 @@ fn envelopes(count: u32) -> Vec<VerifiedEnvelope> {
             nonce: [3; 24],
         };
         let workspace = written.first().map(VerifiedEnvelope::workspace);
-        written.extend(seal_envelope(ann().signer(), workspace, &draft, &key(), &[7; 200]));
+        written.extend(seal_envelope(ann().signer(), workspace, &fields, &key(), &[7; 200]));
     }
     written
 }
@@ -52,14 +52,14 @@ fn workspace(written: &[VerifiedEnvelope]) -> WorkspaceId {
 fn seal_an_answer(bencher: divan::Bencher<'_, '_>) {
     let ann = ann();
     let workspace = workspace(&envelopes(1));
-    let draft = EnvelopeDraft {
+    let fields = HeaderFields {
         seq: 1,
         prev: NO_PREV,
         stream: StreamId::CONTROL,
         kind: EnvelopeKind::Lane,
         nonce: [3; 24],
     };
-    bencher.bench(|| seal_envelope(ann.signer(), Some(workspace), &draft, &key(), &[7; 200]));
+    bencher.bench(|| seal_envelope(ann.signer(), Some(workspace), &fields, &key(), &[7; 200]));
 }
 
 /// Verifies and decrypts an envelope from a peer.

@@ -39,7 +39,7 @@ use self::{
 pub use self::{handle::NodeHandle, pace::Pace};
 use crate::transport::folder::Urgency;
 
-/// Name of the folder for mail drafts and reminders, in the folder of a workspace. It is deleted an hour after they were
+/// Name of the folder for outgoing mails and reminders, in the folder of a workspace. It is deleted an hour after they were
 /// written, and whenever free text is erased.
 pub const REQUESTS_FOLDER: &str = "requests";
 

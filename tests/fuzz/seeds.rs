@@ -14,7 +14,7 @@ use libfuzzer_sys as _;
 use muster_fuzz::{NOW, golden_path, open_replica, seal_bundle, unpack_email};
 use muster_intake::{
     ask::request::RequestText,
-    mail::{AttachedFile, draft::MailDraft},
+    mail::{AttachedFile, outgoing::OutgoingMail},
 };
 use muster_model::document::{DocumentKind, Lane, SharedDocument};
 use muster_sync::{
@@ -164,13 +164,13 @@ fn add_emails(replica: &Replica) {
     ] {
         let file = AttachedFile { name: name.to_owned(), bytes };
         let saved = save_as_outlook(Some(&file));
-        let draft = MailDraft {
+        let outgoing = OutgoingMail {
             name: "Ana".to_owned(),
             address: "ana@example.org".to_owned(),
             text: RequestText { subject: "Answers".to_owned(), body: "Attached.".to_owned() },
             attachment: Some(file),
         };
-        let sent = draft.to_text();
+        let sent = outgoing.to_text();
         let forwarded =
             format!("From: ben@example.org\r\nContent-Type: message/rfc822\r\n\r\n{sent}");
         for email in [saved, sent.into_bytes(), forwarded.into_bytes()] {

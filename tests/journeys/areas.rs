@@ -106,8 +106,8 @@ fn the_blue_buttons_lead_to_a_result_although_one_does_not_know_and_one_is_silen
     let mut mara = User::start(home.path());
     add_people(&mut mara, "Email");
     mara.click_each(&["Ask 2 people", "Close"]);
-    let drafts = workspace_folder(&mara.data_dir(), mara.workspace().id).join("requests");
-    let paths = std::fs::read_dir(drafts).unwrap().map(|it| it.unwrap().path());
+    let outbox = workspace_folder(&mara.data_dir(), mara.workspace().id).join("requests");
+    let paths = std::fs::read_dir(outbox).unwrap().map(|it| it.unwrap().path());
     let request = paths
         .map(|it| std::fs::read_to_string(it).unwrap())
         .find(|it| it.contains("<ida@"))

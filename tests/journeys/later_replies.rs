@@ -25,11 +25,11 @@ const REPLIES: [(&str, &str, &str, &str); 12] = [
 
 /// Writes a reply of each person into `folder`. `text` gives its further headers and its text.
 fn write_replies(mara: &User, folder: &Path, text: impl Fn(usize) -> String) {
-    let drafts = workspace_folder(&mara.data_dir(), mara.workspace().id).join("requests");
+    let outbox = workspace_folder(&mara.data_dir(), mara.workspace().id).join("requests");
     for (index, (name, ..)) in REPLIES.iter().enumerate() {
         let file = format!("{name}.eml");
-        let draft = fs::read_to_string(drafts.join(&file)).unwrap();
-        let code = draft.split(['[', ']']).nth(1).unwrap();
+        let outgoing = fs::read_to_string(outbox.join(&file)).unwrap();
+        let code = outgoing.split(['[', ']']).nth(1).unwrap();
         let reply = format!("From: {name}@example.com\nSubject: Re: {code}\n{}\n", text(index));
         fs::write(folder.join(file), reply).unwrap();
     }

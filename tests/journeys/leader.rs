@@ -14,7 +14,7 @@ pub(super) const BY_MAIL: [&str; 5] = ["Ida", "Omar", "Sue", "Tom", "Uma"];
 pub(super) fn write_replies(mara: &User, level: usize) -> TempDir {
     let workspace = mara.workspace();
     let framework = workspace.framework_of(workspace.current_review().unwrap()).unwrap();
-    let drafts = workspace_folder(&mara.data_dir(), workspace.id).join("requests");
+    let outbox = workspace_folder(&mara.data_dir(), workspace.id).join("requests");
     let replies = tempfile::tempdir().unwrap();
     for name in BY_MAIL {
         let guest = workspace.members.values().find(|it| it.name == name).unwrap();
@@ -22,8 +22,8 @@ pub(super) fn write_replies(mara: &User, level: usize) -> TempDir {
         let asked = if asked.is_empty() { framework.questions() } else { asked };
         let scored = asked.into_iter().filter(|it| framework.scale_of(it).is_some());
         let lines: Vec<String> = scored.map(|it| format!("{} {level}", it.reference)).collect();
-        let draft = fs::read_to_string(drafts.join(format!("{name}.eml"))).unwrap();
-        let code = draft.split(['[', ']']).nth(1).unwrap();
+        let outgoing = fs::read_to_string(outbox.join(format!("{name}.eml"))).unwrap();
+        let code = outgoing.split(['[', ']']).nth(1).unwrap();
         let reply =
             format!("From: {name}@example.com\nSubject: Re: {code}\n\n{}\n", lines.join("\n"));
         fs::write(replies.path().join(format!("{name}.eml")), reply).unwrap();
@@ -47,12 +47,13 @@ fn dissent_on_backups(mara: &User, replies: &TempDir, level: usize) {
 /// sees no change.
 fn report_only_changes(mara: &User, replies: &TempDir) {
     let workspace = mara.workspace();
-    let drafts = workspace_folder(&mara.data_dir(), workspace.id).join("requests");
+    let outbox = workspace_folder(&mara.data_dir(), workspace.id).join("requests");
     for name in BY_MAIL {
         let file = format!("{name}.eml");
-        let draft = fs::read_to_string(drafts.join(&file)).unwrap().replace("=\r\n", "");
-        let prompts: Vec<&str> = draft.lines().filter(|it| it.contains(" (last time ")).collect();
-        assert!(!prompts.is_empty(), "{draft}");
+        let outgoing = fs::read_to_string(outbox.join(&file)).unwrap().replace("=\r\n", "");
+        let prompts: Vec<&str> =
+            outgoing.lines().filter(|it| it.contains(" (last time ")).collect();
+        assert!(!prompts.is_empty(), "{outgoing}");
         let is_change = |line: &&str| {
             let (question, level) = line.split_once(' ').unwrap();
             !prompts.iter().any(|it| {
@@ -76,7 +77,7 @@ fn report_only_changes(mara: &User, replies: &TempDir) {
 fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     let is_second = mara.workspace().reviews.len() > 1;
     // In the second review, no invitation tells Ben of it.
-    mara.send_drafts(BY_MAIL.len() + usize::from(is_second));
+    mara.send_emails(BY_MAIL.len() + usize::from(is_second));
     assert_eq!(asked_about_network(&mara), ["Omar"]);
     let replies = write_replies(&mara, level);
     dissent_on_backups(&mara, &replies, level);
@@ -169,7 +170,7 @@ pub(super) fn asked_about_network(user: &User) -> Vec<String> {
 fn tell_owners(mara: &mut User) {
     mara.follow_blue(&["Choose owners", "Confirm owners and dates", "Tell everyone"]);
     // One email is for those without Muster, and one for Ben.
-    let emails = mara.send_drafts(2);
+    let emails = mara.send_emails(2);
     for action in mara.plan().actions().filter(|it| it.is_open()) {
         assert!(action.owner.is_some() && action.due.is_some(), "{action:?}");
         let beginning: String = action.title.chars().take(20).collect();
@@ -313,14 +314,14 @@ fn on_any_day_of_a_review_home_and_the_first_page_name_the_same_step() {
     mara.choose_areas(&BY_MAIL, &["Management", "IT", "HR", "Facilities", "Finance"]);
     mara.click_each(&["Email", "Add 5 people"]);
     let mut mara = come_back(mara, 1, "5 people haven't been asked yet", Some("Ask 5 people"));
-    mara.send_drafts(5);
+    mara.send_emails(5);
     mara.follow_blue(&["Start answering"]);
     mara.answer_all(2);
     mara.click("Finish");
     let mara = come_back(mara, 5, "Waiting for 5 people until", None);
     // It is two days before the due date.
     let mut mara = come_back(mara, 6, "5 people haven't finished", Some("Remind 5 people"));
-    mara.send_drafts(5);
+    mara.send_emails(5);
     let mara = come_back(mara, 3, "Waiting for 5 people until", None);
     let mut mara = come_back(mara, 1, "Time is up, and 5 people", Some("End collecting"));
     mara.sees("rate their questions yourself");
@@ -348,7 +349,7 @@ fn a_guess_for_a_silent_colleague_is_led_to_discuss_and_is_never_their_answer() 
     mara.paste("Omar <Omar@example.com>");
     mara.give_names();
     mara.click_each(&["IT: Omar", "Email", "Add 1 person", "Ask 1 person"]);
-    mara.send_drafts(1);
+    mara.send_emails(1);
     mara.click("More for Omar");
     assert!(!mara.read().contains("Correct their answers"));
     mara.click_each(&["Rate their questions myself…", "End now"]);

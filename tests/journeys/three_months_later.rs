@@ -50,7 +50,7 @@ fn return_to_plan(home: &Path) -> User {
     mara.return_after(91)
 }
 
-fn write_drafts(mara: &mut User) {
+fn write_emails(mara: &mut User) {
     mara.follow_home("Ask for status");
     for name in OWNERS {
         mara.type_into(&format!("Email address of {name}"), &format!("{name}@example.com"));
@@ -121,7 +121,7 @@ fn the_board_sees_the_fixes_the_delay_and_the_overrun() {
 fn five_owners_reply_and_the_board_gets_a_true_page() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = return_to_plan(home.path());
-    write_drafts(&mut mara);
+    write_emails(&mut mara);
     for name in OWNERS {
         assert!(mara.copy(&format!("Copy the text for {name}")).contains("in your own words"));
     }
@@ -150,7 +150,7 @@ fn five_owners_reply_and_the_board_gets_a_true_page() {
 fn a_pasted_status_reply_changes_nothing() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = return_to_plan(home.path());
-    write_drafts(&mut mara);
+    write_emails(&mut mara);
     let request = mara.copy("Email to Tom");
     mara.click("I have sent only the ticked email");
     mara.sees("Share");

@@ -238,20 +238,20 @@ impl User {
         copied.into_inner().unwrap()
     }
 
-    /// Clicks a button that opens an email draft, and returns the email as its recipient saves it.
+    /// Clicks a button that opens an email, and returns the email as its recipient saves it.
     pub(super) fn send_email(&mut self, button: &str) -> PathBuf {
         self.click(button);
         self.wait("the draft", |_| true);
-        let draft =
+        let outgoing =
             self.launched.try_recv().unwrap_or_else(|_| panic!("no draft opens: {}", self.read()));
         let sent =
-            tempfile::tempdir_in(&self.home).unwrap().keep().join(draft.file_name().unwrap());
-        std::fs::copy(draft, &sent).unwrap();
+            tempfile::tempdir_in(&self.home).unwrap().keep().join(outgoing.file_name().unwrap());
+        std::fs::copy(outgoing, &sent).unwrap();
         sent
     }
 
-    /// Follows the blue button of the open dialog through `count` drafts, and says that they are sent. Returns their texts.
-    pub(super) fn send_drafts(&mut self, count: usize) -> Vec<String> {
+    /// Follows the blue button of the open dialog through `count` emails, and says that they are sent. Returns their texts.
+    pub(super) fn send_emails(&mut self, count: usize) -> Vec<String> {
         let mut texts = Vec::new();
         let mut last = String::new();
         for _ in 0..count {

@@ -26,12 +26,12 @@ fn collect_replies(mara: &mut User) {
     mara.click("Save the address of Ida");
     mara.click("Ask 5 people");
     mara.sees("The drafts are ready");
-    let drafts =
+    let outbox =
         muster_sync::node::workspace_folder(&mara.data_dir(), mara.workspace().id).join("requests");
-    assert!(fs::read_to_string(drafts.join("Ida.eml")).unwrap().contains("Ida@example.com"));
+    assert!(fs::read_to_string(outbox.join("Ida.eml")).unwrap().contains("Ida@example.com"));
     for name in BY_MAIL {
-        let draft = fs::read_to_string(drafts.join(format!("{name}.eml"))).unwrap();
-        assert!(!draft.contains(".xlsx"), "a share fits into the text of an email");
+        let outgoing = fs::read_to_string(outbox.join(format!("{name}.eml"))).unwrap();
+        assert!(!outgoing.contains(".xlsx"), "a share fits into the text of an email");
     }
     let replies = write_replies(mara, 2);
     let high = write_replies(mara, 5);

@@ -53,7 +53,7 @@ fn the_text_of_a_form_stops_the_user_from_closing_but_not_the_system() {
 }
 
 #[test]
-fn text_that_is_stored_as_a_draft_needs_no_question() {
+fn text_that_survives_a_restart_needs_no_question() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
     let (mut window, _) = open(test_review.priya_disagrees(4).node_state());
     open_workspace_on(&mut window, Screen::Result);

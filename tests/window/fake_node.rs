@@ -49,8 +49,8 @@ use muster_sync::{
 use muster_window::bridge::{
     AnyCall, Call, NodeBridge, Request,
     requests::{
-        Commit, NoteHandouts, ReadDraft, ReadGuestHistory, ReadRequestBook, RecordRequests, Run,
-        Sign, SyncBeforeRemoval,
+        Commit, NoteHandouts, ReadGuestHistory, ReadRequestBook, ReadUnsavedText, RecordRequests,
+        Run, Sign, SyncBeforeRemoval,
     },
 };
 
@@ -68,7 +68,7 @@ pub(super) struct FakeNodeState {
     /// Events that the window hasn't received yet.
     pub(super) events: Vec<NodeEvent>,
     /// Unsaved text of each workspace, as the window last stored it.
-    pub(super) drafts: BTreeMap<WorkspaceId, Vec<u8>>,
+    pub(super) unsaved_texts: BTreeMap<WorkspaceId, Vec<u8>>,
     /// Requests to guests that the window has recorded.
     sent_requests: Vec<SentRequest>,
     request_notes: Vec<RequestNote>,
@@ -155,8 +155,8 @@ impl FakeNodeState {
 
     /// Replies to the request that just arrived, if tests don't check requests of its type. Returns whether it did.
     fn answer_routine_request(&mut self) -> bool {
-        self.answer(|node, it: ReadDraft| {
-            node.drafts.get(&it.workspace).cloned().unwrap_or_default()
+        self.answer(|node, it: ReadUnsavedText| {
+            node.unsaved_texts.get(&it.workspace).cloned().unwrap_or_default()
         }) || self.answer(|_, it: Sign| SignedStatement::sign(identity().signer(), &it.bytes))
             || self.answer(|_, _: ReadGuestHistory| Arc::default())
             || self.answer(|node, _: ReadRequestBook| node.request_book())
@@ -303,8 +303,8 @@ impl NodeBridge for FakeNode {
         }
     }
 
-    fn store_draft(&mut self, workspace: WorkspaceId, draft: Vec<u8>) {
-        self.0.borrow_mut().drafts.insert(workspace, draft);
+    fn store_unsaved_text(&mut self, workspace: WorkspaceId, text: Vec<u8>) {
+        self.0.borrow_mut().unsaved_texts.insert(workspace, text);
     }
 
     fn events(&mut self) -> Vec<NodeEvent> {

@@ -62,8 +62,11 @@ fn people_without_muster_are_added_from_a_list_and_asked_in_their_way() {
     press(&mut window, "Ask 2 people");
     wait_for(&mut window, "The drafts are ready");
     let folder = window.state().state().workspace_folder().unwrap();
-    let draft = fs::read_to_string(folder.join("requests/Ida Berg.eml")).unwrap();
-    assert!(draft.contains("<ida@example.com>") && draft.contains("Ida Berg.xlsx"), "{draft}");
+    let outgoing = fs::read_to_string(folder.join("requests/Ida Berg.eml")).unwrap();
+    assert!(
+        outgoing.contains("<ida@example.com>") && outgoing.contains("Ida Berg.xlsx"),
+        "{outgoing}"
+    );
     press(&mut window, "In the browser");
     press(&mut window, "Copy the text for Ida Berg");
     press(&mut window, "Close");
@@ -74,7 +77,7 @@ fn people_without_muster_are_added_from_a_list_and_asked_in_their_way() {
     window.state_mut().state_mut().data_dir = Some(data_folder.path().to_owned());
     go_to(&mut window, Screen::Collect);
     wait_for(&mut window, "Draft not opened");
-    // Her draft was opened, so only Omar is left to ask.
+    // Her email was opened, so only Omar is left to ask.
     assert!(shows(&window, "Ask 1 person"));
     press(&mut window, "Remind: Ida Berg");
     wait_for(&mut window, "Open again: Ida Berg");
@@ -111,7 +114,7 @@ fn answers_of_a_guest_are_recorded_by_keyboard_and_marked_as_theirs() {
 }
 
 #[test]
-fn mail_drafts_are_written_for_all_who_have_not_answered_and_a_reply_is_recognised() {
+fn outgoing_mails_are_written_for_all_who_have_not_answered_and_a_reply_is_recognised() {
     let data_folder = tempfile::tempdir().unwrap();
     let folder =
         muster_sync::node::workspace_folder(data_folder.path(), fake_node::workspace_id(1));
@@ -131,8 +134,8 @@ fn mail_drafts_are_written_for_all_who_have_not_answered_and_a_reply_is_recognis
     press(&mut window, "Copy the text for Jonas Weber");
     wait_for(&mut window, "Open again: Jonas Weber");
     wait_for(&mut window, "Text copied");
-    let draft = fs::read_to_string(folder.join("requests/Jonas Weber.eml")).unwrap();
-    assert!(draft.contains("To: \"Jonas Weber\" <jonas@example.com>"), "{draft}");
+    let outgoing = fs::read_to_string(folder.join("requests/Jonas Weber.eml")).unwrap();
+    assert!(outgoing.contains("To: \"Jonas Weber\" <jonas@example.com>"), "{outgoing}");
     press(&mut window, "I have sent this email");
     press(&mut window, "More");
     press(&mut window, "Remind 3 people");
@@ -145,7 +148,7 @@ fn mail_drafts_are_written_for_all_who_have_not_answered_and_a_reply_is_recognis
     assert!(shows(&window, "Email address of Jonas Weber"));
     press(&mut window, "Close");
 
-    let code = draft.split(['[', ']']).nth(1).unwrap();
+    let code = outgoing.split(['[', ']']).nth(1).unwrap();
     let reply = data_folder.path().join("reply.eml");
     fs::write(&reply, format!("From: jonas@example.com\nSubject: Re: {code}\n\nS1 3\n")).unwrap();
     drop_file(&mut window, &reply);

@@ -34,7 +34,7 @@ pub(super) fn open_question_on(
     window.state_mut().state_mut().open(fake_node::workspace_id(1));
     window.state_mut().state_mut().question = question.map(node_id);
     go_to(window, screen);
-    // Drafts appear once the node has read them.
+    // Unsaved text appears once the node has read it.
     window.run_steps(3);
 }
 

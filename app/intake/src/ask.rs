@@ -1,4 +1,4 @@
-//! The use case that writes to respondents: requests, reminders and thanks, as mail drafts or sheets.
+//! The use case that writes to respondents: requests, reminders and thanks, as outgoing mails or sheets.
 
 pub mod answers;
 pub mod outbox;
@@ -46,7 +46,7 @@ use muster_system::{
 use serde::Serialize;
 
 use self::{outbox::OutgoingFile, request::RequestContext};
-use crate::{form, mail::draft::MailDraft, response::sender::is_address};
+use crate::{form, mail::outgoing::OutgoingMail, response::sender::is_address};
 
 /// Asks members for their answers. Muster only writes the files; the user sends them.
 #[derive(Debug)]
@@ -61,7 +61,7 @@ pub struct Ask {
     /// The requests before this one.
     pub book: Arc<RequestBook>,
     pub purpose: AskPurpose,
-    /// Whether the front end notes when the user opens a draft. Otherwise the drafts count as opened.
+    /// Whether the front end notes when the user opens a mail. Otherwise the mails count as opened.
     pub tracks_opening: bool,
     pub target: AskTarget,
     pub overwrite: Overwrite,
@@ -78,7 +78,7 @@ pub enum AskPurpose {
     AnswersAt(String),
     /// The same, and guests who were to use the form answer by mail from now on.
     AnswersByMail,
-    /// The same, and the earlier drafts count as sent.
+    /// The same, and the earlier mails count as sent.
     Reminder,
     /// Thanks, with the result and each owner's actions.
     Thanks,
@@ -123,9 +123,9 @@ pub fn describe_owners_outside(
 /// Kind and place of the files.
 #[derive(Debug)]
 pub enum AskTarget {
-    /// Mail drafts that replace the last ones, below this folder of the workspace.
+    /// Outgoing mails that replace the last ones, below this folder of the workspace.
     Outbox(PathBuf),
-    /// Mail drafts in a folder of the user.
+    /// Outgoing mails in a folder of the user.
     Mails(PathBuf),
     /// A sheet for each guest, in this folder.
     Sheets(PathBuf),
@@ -143,7 +143,7 @@ pub struct RequestsWritten {
     pub submissions: Vec<EnvelopeId>,
 }
 
-/// A mail draft, sheet, calendar entry or form.
+/// A mail, sheet, calendar entry or form.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RequestFile {
     #[serde(rename = "file")]
@@ -159,16 +159,16 @@ pub struct RequestFile {
     #[serde(skip)]
     pub name: String,
     #[serde(skip)]
-    pub draft: Option<MailDraft>,
+    pub mail: Option<OutgoingMail>,
 }
 
 impl RequestFile {
     pub(crate) fn new(file: OutgoingFile, path: PathBuf) -> Self {
-        let OutgoingFile { name, members, draft, .. } = file;
+        let OutgoingFile { name, members, mail, .. } = file;
         let member = if let [only] = members[..] { Some(only) } else { None };
         let (text, mailto) =
-            draft.as_ref().map(|it| (it.text.body.clone(), it.to_link().url)).unzip();
-        Self { path, member, members, text, mailto, name, draft }
+            mail.as_ref().map(|it| (it.text.body.clone(), it.to_link().url)).unzip();
+        Self { path, member, members, text, mailto, name, mail }
     }
 }
 
@@ -179,7 +179,7 @@ pub fn describe_wrong_address(name: &str, address: &str) -> Option<String> {
 }
 
 impl Ask {
-    /// Returns the notes about the drafts. Only guests get a sheet.
+    /// Returns the notes about the mails. Only guests get a sheet.
     pub fn requests(&self) -> Vec<AskedMember> {
         let is_sheet = matches!(self.target, AskTarget::Sheets(_));
         let missing = participation::missing(&self.workspace, &self.review, &self.framework);
@@ -204,7 +204,7 @@ impl Ask {
             };
             requests.extend(sent.map(|it| AskedMember::noting(member, it)));
             let event = if self.tracks_opening {
-                ContactEvent::Drafted(letter)
+                ContactEvent::Written(letter)
             } else {
                 ContactEvent::Opened(letter)
             };

@@ -278,7 +278,7 @@ impl UseCase for WriteForm {
     async fn run(&self, node: &NodeHandle) -> Result<RequestsWritten, CaseError> {
         let (form, bytes) = i18n::with_locale(self.language, || self.compose())?;
         let name = self.path.file_name().unwrap_or_default().display().to_string();
-        let file = OutgoingFile { name, bytes, members: self.guests(), draft: None };
+        let file = OutgoingFile { name, bytes, members: self.guests(), mail: None };
         let path = ask::save(self.path.clone(), &file, self.overwrite)?;
         let route = Some(AnswerRoute::WebPage);
         let asked = file

@@ -6,9 +6,9 @@
 //! Sources: RFC 5322 (messages), RFC 4155 (mailboxes), and RFC 2046, section 5.1 (parts),
 //! <https://www.rfc-editor.org/rfc/rfc2046>.
 
-pub mod draft;
 pub(crate) mod html_text;
 pub mod notice;
+pub mod outgoing;
 pub(crate) mod outlook;
 pub(crate) mod reply;
 pub mod unpack;

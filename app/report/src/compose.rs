@@ -45,7 +45,7 @@ pub(super) fn compose_document(facts: &ReportFacts, options: &ReportOptions) -> 
         title: title(facts),
         subtitle: subtitle(facts),
         date: facts.review.as_of.to_string(),
-        draft: draft_notice(facts),
+        status_notice: status_notice(facts),
         marking: facts.review.marking.clone(),
         cover: is_report.then(|| cover::compose_cover(facts)),
         footer: footer(facts),
@@ -85,14 +85,14 @@ fn subtitle(facts: &ReportFacts) -> String {
     join_filled(&[&facts.review.title, &facts.assessment.scope], " · ")
 }
 
-/// Returns the notice that the report is a draft; `None` once all requested signatures are there.
-fn draft_notice(facts: &ReportFacts) -> Option<String> {
+/// Returns the notice that the report isn't final; `None` once all requested signatures are there.
+fn status_notice(facts: &ReportFacts) -> Option<String> {
     let sign_off = &facts.sign_off;
     let superseded = facts.review.superseded.clone();
     if sign_off.complete {
         return superseded;
     }
-    let draft = if !sign_off.people.is_empty() {
+    let notice = if !sign_off.people.is_empty() {
         tr!("reports-draft", why = lower_first(&sign_off.headline))
     } else if let Some(name) = &facts.review.copied_from {
         tr!("continue-mark", name = name)
@@ -103,7 +103,7 @@ fn draft_notice(facts: &ReportFacts) -> Option<String> {
     } else {
         tr!("reports-draft-open").to_owned()
     };
-    Some(join_filled(&[&draft, &superseded.unwrap_or_default()], " · "))
+    Some(join_filled(&[&notice, &superseded.unwrap_or_default()], " · "))
 }
 
 fn footer(facts: &ReportFacts) -> String {

@@ -20,8 +20,8 @@ pub struct Document {
     pub subtitle: String,
     /// Date of the result, `YYYY-MM-DD`.
     pub date: String,
-    /// Notice on every page that the report is a draft; `None` once the review is signed off.
-    pub draft: Option<String>,
+    /// Notice on every page that the report isn't final; `None` once the review is signed off.
+    pub status_notice: Option<String>,
     /// Mark on every page, such as “Confidential”; may be empty.
     pub marking: String,
     /// The first page; `None` if the board summary stands alone.

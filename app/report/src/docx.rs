@@ -95,7 +95,7 @@ impl WordFile {
         let marking = (!document.marking.is_empty()).then(|| format!("{}   ", document.marking));
         let header = Paragraph::new(Style::Header)
             .runs(marking.as_deref().map(Run::text))
-            .runs(document.draft.as_deref().map(|it| Run::text(it).color(NOTICE)));
+            .runs(document.status_notice.as_deref().map(|it| Run::text(it).color(NOTICE)));
         let footer = Paragraph::text(Style::Footer, &format!("{} · ", document.footer))
             .page_field("PAGE")
             .run(Run::text(" / "))

@@ -40,7 +40,7 @@ const CHART_WIDTHS: [f32; 2] = [410.0, 640.0];
 pub struct PageFrame {
     /// Organisation and scope; mark and day.
     pub head: [String; 2],
-    /// Says that the page is a draft or incomplete, or that its result calculates differently; may be empty.
+    /// Says that the page is unsigned or incomplete, or that its result calculates differently; may be empty.
     pub notice: String,
     /// Framework, signers, correction and fingerprint.
     pub signature: String,

@@ -1,9 +1,9 @@
 //! The window. In each frame, [`App::logic`] polls the node and performs the effects of the last frame, then
 //! [`App::ui`] draws and collects new effects.
 //!
-//! An [`Effect`] is an action that the user requested. Drafts ([`PageDrafts`]) hold the unsaved input of the pages.
+//! An [`Effect`] is an action that the user requested. [`ShellState`] holds the unsaved input of the pages.
 //!
-//! **Invariant:** drawing changes only drafts; every other change is an effect. A frame is requested only when
+//! **Invariant:** drawing changes only page state; every other change is an effect. A frame is requested only when
 //! something changed, a message expires or relative times need an update.
 
 mod background;
@@ -52,11 +52,11 @@ use crate::{
     bridge::NodeBridge,
     command::{Effect, Effects},
     fonts,
-    page::SharedDrafts,
+    page::SharedState,
     shell::{
-        self,
-        drafts::{PageDrafts, ShellContext},
-        dropped_files, routing,
+        self, dropped_files,
+        page_states::{ShellContext, ShellState},
+        routing,
     },
     state::{WindowState, settings::WindowSettings, toasts::ToastKind},
     task::{self, Task},
@@ -78,8 +78,8 @@ pub struct App {
     translator: FrameworkTranslator,
     review_names: ReviewNames,
     state: WindowState,
-    drafts: PageDrafts,
-    shared: SharedDrafts,
+    page_state: ShellState,
+    shared: SharedState,
     palette_input: PaletteInput,
     effects: Effects,
     input: InputQueue,
@@ -88,7 +88,7 @@ pub struct App {
     /// Whether a frame was drawn since the last input.
     is_drawn: bool,
     pending: replies::PendingRequests,
-    saved_drafts: unsaved::SavedDrafts,
+    stored_texts: unsaved::StoredTexts,
     close_guard: CloseGuard,
     background: Option<background::Background>,
     workspace_switch: workspace_switch::WorkspaceSwitch,
@@ -153,15 +153,15 @@ impl App {
             translator: FrameworkTranslator::default(),
             review_names: ReviewNames::default(),
             state,
-            drafts: PageDrafts::default(),
-            shared: SharedDrafts::default(),
+            page_state: ShellState::default(),
+            shared: SharedState::default(),
             palette_input: PaletteInput::default(),
             effects: Effects::new(),
             input: InputQueue::default(),
             holds_keys: false,
             is_drawn: false,
             pending: replies::PendingRequests::default(),
-            saved_drafts: unsaved::SavedDrafts::new(),
+            stored_texts: unsaved::StoredTexts::new(),
             close_guard: CloseGuard::default(),
             background: None,
             workspace_switch: workspace_switch::WorkspaceSwitch::default(),
@@ -245,7 +245,7 @@ impl App {
     /// call gets the events that the last one left in `input`, followed by new ones.
     pub fn receive(&mut self, ctx: &egui::Context, input: &mut egui::RawInput) {
         if std::mem::take(&mut self.is_drawn) {
-            let will_change_view = self.drafts.answer.has_requested_field()
+            let will_change_view = self.page_state.answer.has_requested_field()
                 || self.effects.iter().any(|it| !matches!(it, Effect::Commit(_)));
             // Keys are never held back for two frames in a row. Otherwise a page that pushes an effect in every frame
             // would never get any.
@@ -311,7 +311,7 @@ impl App {
         if let Some(seconds) = self.state.toasts.expire(now) {
             ctx.request_repaint_after(Duration::from_secs_f64(seconds));
         }
-        self.request_draft();
+        self.request_unsaved_text();
         self.follow_background(now);
         self.close_guard.check_request(ctx);
         self.apply_theme(ctx);
@@ -319,8 +319,8 @@ impl App {
 
     /// Returns the context for work of the pages outside a frame.
     fn page_context(&mut self) -> ShellContext<'_> {
-        let Self { node_state, state, drafts, shared, effects, bridge, .. } = self;
-        ShellContext { node_state, state, drafts, shared, effects, now: bridge.now() }
+        let Self { node_state, state, page_state, shared, effects, bridge, .. } = self;
+        ShellContext { node_state, state, page_state, shared, effects, now: bridge.now() }
     }
 
     /// Shows a message about each file that another program couldn't open.
@@ -349,7 +349,7 @@ impl App {
         let overridden = if crate::page::mapping::is_shown(ui.ctx()) {
             Some(crate::command::WindowCommand::Undo)
         } else {
-            self.drafts
+            self.page_state
                 .answer
                 .takes_ctrl_zero()
                 .then_some(crate::command::WindowCommand::NormalSize)
@@ -366,7 +366,7 @@ impl App {
         let mut cx = ShellContext {
             node_state: &node_state,
             state: &self.state,
-            drafts: &mut self.drafts,
+            page_state: &mut self.page_state,
             shared: &mut self.shared,
             effects: &mut self.effects,
             now: self.bridge.now(),
@@ -377,12 +377,12 @@ impl App {
             dropped_files::open_file(ui.ctx(), &mut cx, path);
         }
         shell::ui(ui, &mut cx, &mut self.palette_input);
-        self.close_guard.unrecorded_replies = cx.drafts.intake.replies.count_unrecorded();
+        self.close_guard.unrecorded_replies = cx.page_state.intake.replies.count_unrecorded();
         self.close_guard.ui(ui, &mut cx.narrow(|it| &mut it.answer));
         dialog::return_focus(ui.ctx());
         focus::follow_next_pass(ui.ctx());
         self.input.double_clicks.is_wanted = focus::wants_double_click(ui.ctx());
-        self.store_drafts();
+        self.store_unsaved_texts();
         if !self.effects.is_empty() || !self.input.is_empty() {
             ui.ctx().request_repaint();
         } else if ui.input(|it| it.focused) {
@@ -505,9 +505,9 @@ impl App {
                 let text = Advice::new(tr!("state-copy-online"), tr!("state-copy-online-means"));
                 self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
             }
-            NodeEvent::DraftNotStored { workspace } => {
+            NodeEvent::UnsavedTextNotStored { workspace } => {
                 let text =
-                    Advice::new(tr!("shell-draft-not-stored"), tr!("shell-not-stored-remedy"));
+                    Advice::new(tr!("shell-text-not-stored"), tr!("shell-not-stored-remedy"));
                 self.state.toasts.show_in(workspace, ToastKind::Error, &text, now);
             }
             // These are shown from the node's state.

@@ -35,8 +35,8 @@ pub trait NodeBridge {
     fn poll(&mut self) -> Arc<NodeState>;
     /// Sends a request. Its task ends in a later call of [`NodeBridge::poll`].
     fn send(&mut self, call: Box<dyn AnyCall>);
-    /// Stores text that is typed and not saved yet as the draft of `workspace`. It replaces the earlier one.
-    fn store_draft(&mut self, _workspace: WorkspaceId, _draft: Vec<u8>) {}
+    /// Stores text that is typed and not saved yet in `workspace`. It replaces the earlier text.
+    fn store_unsaved_text(&mut self, _workspace: WorkspaceId, _text: Vec<u8>) {}
     /// Returns the events since the last call.
     fn events(&mut self) -> Vec<NodeEvent>;
     /// Returns whether the node still runs. It doesn't if one of its threads panicked.
@@ -74,14 +74,14 @@ pub struct NodeThread {
     unanswered: usize,
     node_state: watch::Receiver<Arc<NodeState>>,
     events: broadcast::Receiver<NodeEvent>,
-    drafts: Option<watch::Sender<StoredDrafts>>,
+    unsaved_texts: Option<watch::Sender<LatestTexts>>,
     thread: Option<thread::JoinHandle<()>>,
     /// Whether the keychain was asked for the keys of locked workspaces, and has replied.
     has_asked_keychain: Arc<AtomicBool>,
 }
 
-/// The latest draft of each workspace.
-type StoredDrafts = BTreeMap<WorkspaceId, Arc<[u8]>>;
+/// The latest unsaved text of each workspace.
+type LatestTexts = BTreeMap<WorkspaceId, Arc<[u8]>>;
 
 /// Wakes the window when the node ends, however it ends.
 struct WakeOnExit(WakeWindow);
@@ -103,7 +103,7 @@ impl NodeThread {
     ) -> Result<Self, BridgeError> {
         let (calls, call_receiver) = mpsc::channel(QUEUE_LENGTH);
         let (reply_sender, replies) = mpsc::channel(QUEUE_LENGTH);
-        let (drafts, latest_drafts) = watch::channel(StoredDrafts::new());
+        let (unsaved_texts, latest_texts) = watch::channel(LatestTexts::new());
         let (start_sender, start_receiver) = std::sync::mpsc::sync_channel(1);
         let wake: WakeWindow = Arc::new(wake);
         let data_dir = options.data_dir.clone();
@@ -138,13 +138,13 @@ impl NodeThread {
                 });
                 let context = RequestContext { node: handle, data_dir, wake };
                 let handler = RequestHandler { context, reply_sender };
-                runtime.block_on(serve_requests(handler, call_receiver, latest_drafts));
+                runtime.block_on(serve_requests(handler, call_receiver, latest_texts));
             })
             .map_err(BridgeError::Thread)?;
         let (node_state, events) =
             start_receiver.recv().unwrap_or(Err(BridgeError::Node(CommandError::Stopped)))?;
         let calls = Some(calls);
-        let drafts = Some(drafts);
+        let unsaved_texts = Some(unsaved_texts);
         let thread = Some(thread);
         Ok(Self {
             calls,
@@ -152,7 +152,7 @@ impl NodeThread {
             unanswered: 0,
             node_state,
             events,
-            drafts,
+            unsaved_texts,
             thread,
             has_asked_keychain,
         })
@@ -175,11 +175,11 @@ fn report_start(sender: &std::sync::mpsc::SyncSender<StartResult>, result: Start
 /// Handles requests until the window is closed. Changes are made one after the other, in the order of their requests.
 /// Each other request has its own task, so that a long exchange delays nothing.
 ///
-/// All requested changes and drafts are on disk once this returns.
+/// All requested changes and unsaved texts are on disk once this returns.
 async fn serve_requests(
     handler: RequestHandler,
     mut calls: mpsc::Receiver<Box<dyn AnyCall>>,
-    drafts: watch::Receiver<StoredDrafts>,
+    unsaved_texts: watch::Receiver<LatestTexts>,
 ) {
     let RequestContext { node: handle, wake, .. } = handler.context.clone();
     let mut tasks = tokio::task::JoinSet::new();
@@ -191,7 +191,7 @@ async fn serve_requests(
             change_handler.clone().run(call).await;
         }
     });
-    write_tasks.spawn(store_drafts(handle.clone(), drafts));
+    write_tasks.spawn(store_unsaved_texts(handle.clone(), unsaved_texts));
     let mut node_state = handle.watch_state();
     let mut events = handle.subscribe_events();
     loop {
@@ -215,27 +215,27 @@ async fn serve_requests(
     }
     drop(change_sender);
     while write_tasks.join_next().await.is_some() {}
-    if let Err(err) = handle.remove_mail_drafts().await {
-        tracing::info!(%err, "mail drafts stay until a later start");
+    if let Err(err) = handle.remove_outgoing_mails().await {
+        tracing::info!(%err, "outgoing mails stay until a later start");
     }
     handle.stop().await;
     while tasks.join_next().await.is_some() {}
 }
 
-/// Writes drafts until the window is closed. Only the latest draft of each workspace is written.
-async fn store_drafts(handle: NodeHandle, mut drafts: watch::Receiver<StoredDrafts>) {
-    let mut stored = StoredDrafts::new();
-    while drafts.changed().await.is_ok() {
-        let latest = drafts.borrow_and_update().clone();
-        for (workspace, draft) in &latest {
-            // An equal draft is written again, because the command line may have changed the file.
-            if stored.get(workspace).is_some_and(|it| Arc::ptr_eq(it, draft)) {
+/// Writes unsaved texts until the window is closed. Only the latest text of each workspace is written.
+async fn store_unsaved_texts(handle: NodeHandle, mut unsaved_texts: watch::Receiver<LatestTexts>) {
+    let mut stored = LatestTexts::new();
+    while unsaved_texts.changed().await.is_ok() {
+        let latest = unsaved_texts.borrow_and_update().clone();
+        for (workspace, text) in &latest {
+            // An equal text is written again, because the command line may have changed the file.
+            if stored.get(workspace).is_some_and(|it| Arc::ptr_eq(it, text)) {
                 continue;
             }
             let workspace = *workspace;
-            let draft = draft.to_vec();
-            if let Err(err) = handle.save_draft(workspace, draft).await {
-                tracing::warn!(%err, "a draft can't be stored");
+            let text = text.to_vec();
+            if let Err(err) = handle.store_unsaved_text(workspace, text).await {
+                tracing::warn!(%err, "unsaved text can't be stored");
             }
         }
         stored = latest;
@@ -287,9 +287,9 @@ impl NodeBridge for NodeThread {
         }
     }
 
-    fn store_draft(&mut self, workspace: WorkspaceId, draft: Vec<u8>) {
-        if let Some(drafts) = &self.drafts {
-            drafts.send_modify(|it| drop(it.insert(workspace, draft.into())));
+    fn store_unsaved_text(&mut self, workspace: WorkspaceId, text: Vec<u8>) {
+        if let Some(unsaved_texts) = &self.unsaved_texts {
+            unsaved_texts.send_modify(|it| drop(it.insert(workspace, text.into())));
         }
     }
 
@@ -320,7 +320,7 @@ impl NodeBridge for NodeThread {
 
     fn stop(&mut self) {
         self.calls = None;
-        self.drafts = None;
+        self.unsaved_texts = None;
         // Nothing reads replies any more. Closing their queue keeps the node from blocking when it is full.
         self.replies.close();
         if let Some(thread) = self.thread.take()

@@ -50,15 +50,15 @@ const NARROW_PAGE: f32 = 800.0;
 
 /// State of Collect, and of the pages and dialogs that belong to it.
 #[derive(Debug, Default)]
-pub struct Drafts {
+pub struct PageState {
     /// On Collect.
-    pub page: CollectDraft,
+    pub page: CollectState,
     /// Requests by mail, and the replies to them.
-    pub ask: ask::AskDraft,
+    pub ask: ask::AskState,
     /// Invitations, which any page can make.
-    pub invite: invite::InviteDraft,
+    pub invite: invite::InviteState,
     /// The unfolded rows.
-    pub person: person::PersonDraft,
+    pub person: person::PersonState,
     /// The dialog that confirms an action on a member, while it is open.
     pub member_dialog: Option<member_actions::MemberDialog>,
     /// A handover by file. The file is saved when it is done.
@@ -67,10 +67,10 @@ pub struct Drafts {
 
 /// Open dialogs and unsaved changes on Collect, and its page model.
 #[derive(Debug, Default)]
-pub struct CollectDraft {
+pub struct CollectState {
     /// The open confirmation.
     pub dialog: CollectDialog,
-    add: add::AddDraft,
+    add: add::AddState,
     /// The dialog that leaves questions out, while it is open.
     leave_out: Option<questions::LeaveOutForm>,
     requests: KnownRequests,
@@ -92,7 +92,7 @@ struct KnownRequests {
     read_for: Option<Arc<Workspace>>,
 }
 
-impl CollectDraft {
+impl CollectState {
     /// Shows the requests of `book`, which is newer than the one that was read.
     pub(crate) fn show_requests(&mut self, book: Arc<RequestBook>) {
         self.requests.book = Some(book);
@@ -117,8 +117,8 @@ pub struct SyncActivity {
 /// Draws Collect.
 pub fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    draw_waiting_replies: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>),
+    cx: &mut PageContext<'_, PageState>,
+    draw_waiting_replies: impl FnOnce(&mut Ui, &mut PageContext<'_, PageState>),
 ) {
     let Some(synced) = cx.synced_workspace() else { return };
     let (Some(review), Some(framework), Some(_)) =
@@ -128,12 +128,12 @@ pub fn ui(
     };
     update_requests(ui, cx, synced);
     let now = cx.now;
-    let draft = &mut cx.drafts.page;
-    let key = (review.id, now.0 / 60_000, draft.requests.version);
-    let page = draft.page.get_or_compute(synced, key, || {
+    let state = &mut cx.page_state.page;
+    let key = (review.id, now.0 / 60_000, state.requests.version);
+    let page = state.page.get_or_compute(synced, key, || {
         let synced = &Arc::clone(synced).with_names_of(review);
         let workspace = synced.workspace.as_ref();
-        let book = draft.requests.book.as_deref();
+        let book = state.requests.book.as_deref();
         let context = CollectContext { synced, workspace, review, framework, book, now };
         CollectPage::new(&context)
     });
@@ -186,7 +186,7 @@ pub fn ui(
 }
 
 /// Draws the links and sentences below the table. A facilitator usually has none.
-fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPage) {
+fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &CollectPage) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now: cx.now };
     text::optional(ui, text::muted, &page.unassigned);
@@ -215,35 +215,35 @@ fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPag
 }
 
 /// Shows the requests that the node has saved, or its failure.
-fn finish_saving_requests(cx: &mut PageContext<'_, Drafts>) {
-    for mut task in std::mem::take(&mut cx.drafts.page.requests.saving) {
+fn finish_saving_requests(cx: &mut PageContext<'_, PageState>) {
+    for mut task in std::mem::take(&mut cx.page_state.page.requests.saving) {
         match task.take() {
-            Some(Ok(book)) => cx.drafts.page.show_requests(book),
+            Some(Ok(book)) => cx.page_state.page.show_requests(book),
             Some(Err(failure)) => cx.show_failure(failure),
-            None if task.is_running() => cx.drafts.page.requests.saving.push(task),
+            None if task.is_running() => cx.page_state.page.requests.saving.push(task),
             None => {}
         }
     }
 }
 
-fn update_requests(ui: &Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
-    if let Some(Ok(book)) = cx.drafts.page.requests.reading.take() {
-        cx.drafts.page.show_requests(book);
+fn update_requests(ui: &Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
+    if let Some(Ok(book)) = cx.page_state.page.requests.reading.take() {
+        cx.page_state.page.show_requests(book);
     }
     finish_saving_requests(cx);
     let workspace = &synced.workspace;
-    let requests = &cx.drafts.page.requests;
+    let requests = &cx.page_state.page.requests;
     let is_current = requests.read_for.as_ref().is_some_and(|it| Arc::ptr_eq(it, workspace));
     let is_needed = workspace.members.len() > 1 && workspace.may(Permission::ImportReplies).is_ok();
     if is_needed && !is_current && !requests.reading.is_running() {
-        cx.drafts.page.requests.reading = cx.call(ReadRequestBook { workspace: workspace.id });
-        cx.drafts.page.requests.read_for = Some(Arc::clone(workspace));
+        cx.page_state.page.requests.reading = cx.call(ReadRequestBook { workspace: workspace.id });
+        cx.page_state.page.requests.read_for = Some(Arc::clone(workspace));
         ui.ctx().request_repaint();
     }
 }
 
 /// Draws the people while no review can be shown, or says why this device isn't a member's.
-fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     let workspace = &synced.workspace;
     if workspace.device_exit.is_some() || workspace.me.is_none() {
         let sentence = if workspace.device_exit.is_some() {
@@ -269,7 +269,7 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &S
 
 fn draw_header(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     page: &CollectPage,
     chosen: &mut Option<CollectAction>,
 ) {
@@ -334,7 +334,7 @@ fn draw_menu(ui: &mut Ui, name: &str, read_only: Option<&str>, entries: impl FnO
 /// Says where replies go, while some are expected.
 fn draw_reply_hint(
     ui: &mut Ui,
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     page: &CollectPage,
     chosen: &mut Option<CollectAction>,
 ) {

@@ -32,22 +32,22 @@ use data::{Agenda, AgreeCard, AgreePlace, AgreementForm, DiscussPage};
 
 /// State of Discuss, and of the pages and dialogs that belong to it.
 #[derive(Debug, Default)]
-pub struct Drafts {
+pub struct PageState {
     /// On Discuss.
-    pub page: DiscussDraft,
+    pub page: DiscussState,
     /// In the grid of all questions on Discuss.
-    pub grid: grid::GridDraft,
+    pub grid: grid::GridState,
     /// On Conflicts.
-    pub conflicts: conflicts::ConflictsDraft,
+    pub conflicts: conflicts::ConflictsState,
 }
 
 /// Choices and input on Discuss.
 #[derive(Debug, Default)]
-pub struct DiscussDraft {
+pub struct DiscussState {
     tab: DiscussTab,
     /// The tab that another page has asked for.
     requested_tab: Option<DiscussTab>,
-    pub(crate) checks: checks::ChecksDraft,
+    pub(crate) checks: checks::ChecksState,
     forms: BTreeMap<AgreePlace, AgreementForm>,
     comments: BTreeMap<AgreePlace, String>,
     /// Whether the field for the reason gets the focus, because the choice that was just made needs one.
@@ -78,7 +78,7 @@ pub(crate) enum DiscussTab {
 /// Values by review and question.
 type ByQuestion<T> = Vec<(ReviewId, NodeId, T)>;
 
-impl DiscussDraft {
+impl DiscussState {
     /// Returns to the first tab and forgets the order of the questions, because another page shows `question`.
     pub fn leave(&mut self, question: Option<&NodeId>) {
         if self.order.take().is_some() {
@@ -126,24 +126,24 @@ fn unsaved_entries<T: Clone + Default + PartialEq>(
 }
 
 /// Shows `question` with its levels.
-pub(crate) fn show_question(cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
-    cx.drafts.page.tab = DiscussTab::ToDecide;
+pub(crate) fn show_question(cx: &mut PageContext<'_, PageState>, question: &NodeId) {
+    cx.page_state.page.tab = DiscussTab::ToDecide;
     cx.shared.filter.clear();
     cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
 }
 
 /// Goes to `tab`.
-pub(crate) fn show_tab(cx: &mut PageContext<'_, Drafts>, tab: DiscussTab) {
-    cx.drafts.page.requested_tab = Some(tab);
+pub(crate) fn show_tab(cx: &mut PageContext<'_, PageState>, tab: DiscussTab) {
+    cx.page_state.page.requested_tab = Some(tab);
     cx.push_effect(Effect::Go(Screen::Discuss));
 }
 
 /// Draws Discuss.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     handle_keys(ui, cx);
     evidence::poll_file_tasks(ui.ctx(), cx);
-    if let Some(tab) = cx.drafts.page.requested_tab.take() {
-        cx.drafts.page.tab = tab;
+    if let Some(tab) = cx.page_state.page.requested_tab.take() {
+        cx.page_state.page.tab = tab;
     }
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
         return rights::draw_no_review(ui, cx, icon::HANDSHAKE, tr!("agree-no-review"));
@@ -160,16 +160,17 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
         return;
     }
-    let names = cx.drafts.grid.names();
+    let names = cx.page_state.grid.names();
     let compute = || DiscussPage::new(&synced.workspace, review, framework, names);
-    let page = cx.drafts.page.page.get_or_compute(synced, (review.id, names), compute);
-    let is_opening = cx.drafts.page.order.is_none() && cx.drafts.page.tab == DiscussTab::ToDecide;
+    let page = cx.page_state.page.page.get_or_compute(synced, (review.id, names), compute);
+    let is_opening =
+        cx.page_state.page.order.is_none() && cx.page_state.page.tab == DiscussTab::ToDecide;
     let agenda = cached_agenda(cx, synced, review, framework);
     if is_opening && agenda.rows.is_empty() && page.concerns > 0 {
-        cx.drafts.page.tab = DiscussTab::InWords;
+        cx.page_state.page.tab = DiscussTab::InWords;
     }
     draw_head(ui, cx, &page);
-    match cx.drafts.page.tab {
+    match cx.page_state.page.tab {
         DiscussTab::ToDecide => agenda::ui(ui, cx, synced, &agenda),
         DiscussTab::AllQuestions => grid::ui(ui, cx, synced),
         DiscussTab::InWords => answers::draw_in_words(ui, cx, &page),
@@ -179,12 +180,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 
 /// Returns the agenda. It is computed again only if one of its inputs changed.
 fn cached_agenda(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &Arc<SyncedWorkspace>,
     review: &Review,
     framework: &Framework,
 ) -> Arc<Agenda> {
-    let DiscussDraft { agenda, order, left_over, tab, .. } = &mut cx.drafts.page;
+    let DiscussState { agenda, order, left_over, tab, .. } = &mut cx.page_state.page;
     let left_over = left_over.take();
     let question = cx.state.question.as_ref().filter(|it| Some(*it) != left_over.as_ref());
     let agenda = agenda.get_or_compute(synced, (review.id, question.cloned()), || {
@@ -200,25 +201,25 @@ fn cached_agenda(
     agenda
 }
 
-fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, Drafts>) {
+fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, PageState>) {
     let is_full_screen = cx.state.is_full_screen();
     let all = [Key::H, Key::F, Key::Escape];
     let keys = all.get(..if is_full_screen { 3 } else { 2 }).unwrap_or_default();
     match keys::pressed_key(ui.ctx(), cx.state, keys) {
-        Some(Key::H) => cx.drafts.grid.hides_names = !cx.drafts.grid.hides_names,
+        Some(Key::H) => cx.page_state.grid.hides_names = !cx.page_state.grid.hides_names,
         Some(_) => cx.push_effect(Effect::SetFullScreen(!is_full_screen)),
         None => {}
     }
 }
 
 /// Draws title, tabs and the remark. In full screen the question takes their place.
-fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
-    if cx.state.is_full_screen() && cx.drafts.page.tab == DiscussTab::ToDecide {
+fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &DiscussPage) {
+    if cx.state.is_full_screen() && cx.page_state.page.tab == DiscussTab::ToDecide {
         return ui.add_space(theme::S);
     }
     let top = if layout::has_little_height(ui) { 8 } else { 24 };
     Frame::new().inner_margin(Margin { left: 24, right: 24, top, bottom: 8 }).show(ui, |ui| {
-        if cx.drafts.page.tab == DiscussTab::ToDecide {
+        if cx.page_state.page.tab == DiscussTab::ToDecide {
             ui.set_max_width(ui.available_width().min(theme::WIDE));
         }
         ui.horizontal_wrapped(|ui| {
@@ -235,14 +236,14 @@ fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) 
     });
 }
 
-fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
+fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &DiscussPage) {
     let to_decide = tr!("agree-to-decide", n = page.undecided);
     let mut tabs = vec![
         (DiscussTab::ToDecide, to_decide.as_str()),
         (DiscussTab::AllQuestions, tr!("agree-all")),
     ];
     let may_judge = cx.review().is_some_and(|it| checks::may_judge(cx, it));
-    let current = &mut cx.drafts.page.tab;
+    let current = &mut cx.page_state.page.tab;
     if may_judge || page.has_checks || *current == DiscussTab::Checks {
         tabs.push((DiscussTab::Checks, tr!("agree-checks")));
     }
@@ -265,8 +266,8 @@ fn view_buttons_width(ui: &Ui) -> f32 {
 }
 
 /// Draws the button for the full screen, and there also the one that hides names.
-fn draw_view_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let hides_names = cx.drafts.grid.hides_names;
+fn draw_view_buttons(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let hides_names = cx.page_state.grid.hides_names;
     let (eye, name) = if hides_names {
         (icon::EYE_OFF, tr!("agree-show-names"))
     } else {
@@ -276,7 +277,7 @@ fn draw_view_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if (is_full_screen || hides_names)
         && Button::icon_only(eye, name).key("H").selected(hides_names).ui(ui).clicked()
     {
-        cx.drafts.grid.hides_names = !hides_names;
+        cx.page_state.grid.hides_names = !hides_names;
     }
     let button = if is_full_screen {
         Button::icon_only(icon::X, tr!("agree-leave-full-screen"))

@@ -42,7 +42,7 @@ use data::{Agenda, HomePage};
 
 /// Open dialogs and caches of Home.
 #[derive(Debug, Default)]
-pub struct HomeDraft {
+pub struct HomeState {
     /// Workspace to remove, while the dialog asks for confirmation.
     removing: Option<WorkspaceId>,
     /// Workspace to unlock, with the passphrase typed so far.
@@ -55,17 +55,17 @@ pub struct HomeDraft {
 }
 
 /// Goes to Home and asks for confirmation to remove `workspace`.
-pub fn ask_to_remove(cx: &mut PageContext<'_, HomeDraft>, workspace: WorkspaceId) {
-    cx.drafts.removing = Some(workspace);
+pub fn ask_to_remove(cx: &mut PageContext<'_, HomeState>, workspace: WorkspaceId) {
+    cx.page_state.removing = Some(workspace);
     cx.push_effect(Effect::Go(Screen::Home));
 }
 
 /// Draws Home.
 pub fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, HomeDraft>,
+    cx: &mut PageContext<'_, HomeState>,
     agenda: &Agenda,
-    draw_restore_button: impl FnOnce(&mut Ui, &mut PageContext<'_, HomeDraft>),
+    draw_restore_button: impl FnOnce(&mut Ui, &mut PageContext<'_, HomeState>),
 ) {
     let home = HomePage::new(cx.node_state);
     let today = local_time::local_day(cx.now);
@@ -94,7 +94,7 @@ pub fn ui(
             let headline = tr!("home-damaged", why = &damaged.sentence);
             let remedy = tr!("home-damaged-remedy", path = damaged.path.display().to_string());
             if feedback::error_card(ui, &headline, &remedy, Some(tr!("home-remove-dialog"))) {
-                cx.drafts.removing = damaged.id();
+                cx.page_state.removing = damaged.id();
             }
             ui.add_space(theme::XS);
         }
@@ -124,7 +124,7 @@ pub fn ui(
 /// Draws a workspace with a key file that is protected by a passphrase.
 fn draw_locked_workspace(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, HomeDraft>,
+    cx: &mut PageContext<'_, HomeState>,
     id: WorkspaceId,
     path: &std::path::Path,
 ) {
@@ -133,10 +133,10 @@ fn draw_locked_workspace(
         text::heading(ui, tr!("home-locked"));
         ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
             if Button::primary(tr!("home-unlock")).ui(ui).clicked() {
-                cx.drafts.unlocking = Some((id, String::new()));
+                cx.page_state.unlocking = Some((id, String::new()));
             }
             if Button::ghost(tr!("home-remove-dialog")).ui(ui).clicked() {
-                cx.drafts.removing = Some(id);
+                cx.page_state.removing = Some(id);
             }
         });
     });
@@ -147,7 +147,7 @@ fn draw_locked_workspace(
 /// Draws a workspace that the keychain didn't open.
 fn draw_keychain_workspace(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, HomeDraft>,
+    cx: &mut PageContext<'_, HomeState>,
     path: &std::path::Path,
 ) {
     text::heading(ui, tr!("safety-keychain-title"));
@@ -161,7 +161,7 @@ fn draw_keychain_workspace(
             cx.route(Route::RestoreLocked(path.to_owned()));
         }
         if Button::ghost(tr!("home-remove-dialog")).ui(ui).clicked() {
-            cx.drafts.removing =
+            cx.page_state.removing =
                 cx.node_state.unopened.iter().find(|it| it.path == path).and_then(|it| it.locked);
         }
     });
@@ -169,8 +169,8 @@ fn draw_keychain_workspace(
 }
 
 /// Asks for the passphrase of a workspace.
-fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, home: &HomePage) {
-    let Some((id, mut passphrase)) = cx.drafts.unlocking.take() else { return };
+fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>, home: &HomePage) {
+    let Some((id, mut passphrase)) = cx.page_state.unlocking.take() else { return };
     if !home.locked.iter().any(|(it, _)| *it == id) {
         return;
     }
@@ -184,19 +184,19 @@ fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, home: &H
         DialogResult::With(true) => {
             cx.send(Unlock { workspace: id, passphrase: Passphrase::new(&passphrase) });
             // If the passphrase was wrong, the user can type it again.
-            cx.drafts.unlocking = Some((id, String::new()));
+            cx.page_state.unlocking = Some((id, String::new()));
         }
-        DialogResult::Open => cx.drafts.unlocking = Some((id, passphrase)),
+        DialogResult::Open => cx.page_state.unlocking = Some((id, passphrase)),
         DialogResult::Dismissed | DialogResult::With(false) => {}
     }
 }
 
 /// Asks for confirmation to remove a workspace.
-fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) {
-    let Some(id) = cx.drafts.removing else { return };
+fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) {
+    let Some(id) = cx.page_state.removing else { return };
     let synced = cx.node_state.workspaces.get(&id);
     if synced.is_none() && !cx.node_state.unopened.iter().any(|it| it.id() == Some(id)) {
-        cx.drafts.removing = None;
+        cx.page_state.removing = None;
         return;
     }
     let refused = synced.and_then(|it| example::may_delete(&it.workspace).err());
@@ -216,6 +216,6 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) {
         cx.send(RemoveWorkspace { workspace: id });
     }
     if result != DialogResult::Open {
-        cx.drafts.removing = None;
+        cx.page_state.removing = None;
     }
 }

@@ -5,8 +5,8 @@ pub mod replies;
 
 /// State of the previews.
 #[derive(Debug, Default)]
-pub struct Drafts {
-    pub replies: replies::RepliesDraft,
+pub struct PageState {
+    pub replies: replies::RepliesState,
     /// The import of a table with answers, which any page can open.
-    pub answer_table: answer_table::AnswerTableDraft,
+    pub answer_table: answer_table::AnswerTableState,
 }

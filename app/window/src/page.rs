@@ -2,11 +2,11 @@
 //! content in `data.rs`, without drawing, and then draws it.
 //!
 //! Conventions of all pages:
-//! - A *draft* (`…Draft`) is the state that a page keeps between frames: unsaved input, choices and caches.
+//! - *Page state* (`…State`) is what a page keeps between frames: unsaved input, choices and caches.
 //! - A page changes nothing else directly. It queues an [`Effect`], which the window performs after the frame.
 //! - A page imports no other page. It opens their dialogs with a [`Route`]. If it shows a section of another page, the
 //!   shell passes in the function that draws it.
-//! - A page that needs a reply of the node keeps the [`Task`] from [`PageContext::call`] in its draft.
+//! - A page that needs a reply of the node keeps the [`Task`] from [`PageContext::call`] in its page state.
 //! - `why_not` is the reason why a control is disabled; `None` enables the control.
 
 pub mod answer_check;
@@ -71,9 +71,9 @@ pub struct PageContext<'a, D> {
     /// State of the window.
     pub state: &'a WindowState,
     /// State that this page keeps between frames, such as unsaved input.
-    pub drafts: &'a mut D,
+    pub page_state: &'a mut D,
     /// State of the parts that several pages share.
-    pub shared: &'a mut SharedDrafts,
+    pub shared: &'a mut SharedState,
     /// Effects to perform after this frame.
     pub effects: &'a mut Effects,
     /// Current time.
@@ -82,17 +82,17 @@ pub struct PageContext<'a, D> {
 
 /// State of the parts that several pages share.
 #[derive(Debug, Default)]
-pub struct SharedDrafts {
+pub struct SharedState {
     /// Filter of the list on the page shown.
-    pub filter: filter::FilterDraft,
+    pub filter: filter::FilterState,
     /// Names that replace the placeholders of the first start.
-    pub names: names::NamesDraft,
+    pub names: names::NamesState,
     /// The question about the cautions of a changeset, which any page can raise.
-    pub cautions: cautions::CautionsDraft,
+    pub cautions: cautions::CautionsState,
     /// Blind reviews whose answers the user decided to read early.
-    pub early_reading: early_reading::EarlyReadingDraft,
+    pub early_reading: early_reading::EarlyReadingState,
     /// Attached files that are being opened or saved.
-    pub evidence: evidence::EvidenceDraft,
+    pub evidence: evidence::EvidenceState,
     /// The next step in the review shown.
     pub step: next_step::StepMemo,
     /// The frameworks on this device.
@@ -101,8 +101,8 @@ pub struct SharedDrafts {
     pub cases: use_case::RunningCases,
 }
 
-impl SharedDrafts {
-    /// Exchanges the drafts with those of another workspace.
+impl SharedState {
+    /// Exchanges the state with that of another workspace.
     pub fn swap_workspace(&mut self, other: &mut Self) {
         swap(self, other);
         // Copies that other programs have open belong to the device.
@@ -130,7 +130,7 @@ impl<'a> ShownReview<'a> {
 }
 
 impl<'a, D> PageContext<'a, D> {
-    /// Returns a context with only the part of the drafts that `select` returns.
+    /// Returns a context with only the part of the page state that `select` returns.
     pub(crate) fn narrow<'b, P>(
         &'b mut self,
         select: impl FnOnce(&'b mut D) -> &'b mut P,
@@ -143,14 +143,14 @@ impl<'a, D> PageContext<'a, D> {
         &'b mut self,
         select: impl FnOnce(&'b mut D) -> (&'b mut P, R),
     ) -> (PageContext<'b, P>, R) {
-        let Self { node_state, state, drafts, shared, effects, now } = self;
-        let (drafts, rest) = select(drafts);
-        (PageContext { node_state, state, drafts, shared, effects, now: *now }, rest)
+        let Self { node_state, state, page_state, shared, effects, now } = self;
+        let (page_state, rest) = select(page_state);
+        (PageContext { node_state, state, page_state, shared, effects, now: *now }, rest)
     }
 
-    /// Returns a context with other drafts.
-    pub(crate) fn with<'b, P>(&'b mut self, drafts: &'b mut P) -> PageContext<'b, P> {
-        self.narrow(|_| drafts)
+    /// Returns a context with another page state.
+    pub(crate) fn with<'b, P>(&'b mut self, page_state: &'b mut P) -> PageContext<'b, P> {
+        self.narrow(|_| page_state)
     }
 
     /// Returns the review shown, unless there is none or its framework hasn't arrived.

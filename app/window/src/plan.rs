@@ -52,14 +52,14 @@ use targets::data::TargetsPage;
 
 /// State of Plan, and of the pages and dialogs that belong to it.
 #[derive(Debug, Default)]
-pub struct Drafts {
+pub struct PageState {
     /// On Plan.
-    pub page: PlanDraft,
+    pub page: PlanState,
 }
 
 /// Input and choices on Plan.
 #[derive(Debug, Default)]
-pub struct PlanDraft {
+pub struct PlanState {
     view: PageMemo<(ReviewId, Date), PlanView>,
     suggestions: PageMemo<(ReviewId, Date), Vec<OwnerSuggestion>>,
     held: Option<findings::HeldRows>,
@@ -79,7 +79,7 @@ pub struct PlanDraft {
     /// Whether the targets are shown instead of the plan.
     shows_targets: bool,
     targets_page: PageMemo<ReviewId, TargetsPage>,
-    targets: targets::TargetsDraft,
+    targets: targets::TargetsState,
 }
 
 /// The finding or action of a row.
@@ -89,7 +89,7 @@ enum RowId {
     Action(ActionId),
 }
 
-impl PlanDraft {
+impl PlanState {
     /// Closes the targets, because another page is shown.
     pub fn leave(&mut self) {
         self.shows_targets = false;
@@ -119,23 +119,24 @@ impl PlanDraft {
 }
 
 /// Runs `work` with today's rows of the review shown, unless its framework is missing.
-fn with_rows(cx: &mut PageContext<'_, Drafts>, work: impl FnOnce(&mut Rows<'_, '_>)) {
+fn with_rows(cx: &mut PageContext<'_, PageState>, work: impl FnOnce(&mut Rows<'_, '_>)) {
     let Some((synced, shown)) = cx.synced_workspace().zip(cx.shown()) else { return };
     let today = local_time::local_day(cx.now);
     let compute = || PlanView::new(shown.workspace, shown.review, today);
-    let view = cx.drafts.page.view.get_or_compute(synced, (shown.review.id, today), compute);
+    let view = cx.page_state.page.view.get_or_compute(synced, (shown.review.id, today), compute);
     let may_plan = cx.why_not(Permission::ChangePlan).is_none();
     let suggest = || suggest_owners(shown.workspace, &view);
-    let all = cx.drafts.page.suggestions.get_or_compute(synced, (shown.review.id, today), suggest);
+    let all =
+        cx.page_state.page.suggestions.get_or_compute(synced, (shown.review.id, today), suggest);
     // Result is shown to others, who would take a suggestion for a decision.
     let screen = cx.state.screen;
     let suggestions = if may_plan && screen == Screen::Plan { all.as_slice() } else { &[] };
-    cx.drafts.page.held.take_if(|it| it.page != (screen, shown.review.id));
+    cx.page_state.page.held.take_if(|it| it.page != (screen, shown.review.id));
     work(&mut Rows { cx, shown, view: &view, may_plan, suggestions });
 }
 
 /// Adds an action with `origin` under a suggested title.
-pub fn add_action(cx: &mut PageContext<'_, Drafts>, origin: ActionOrigin) {
+pub fn add_action(cx: &mut PageContext<'_, PageState>, origin: ActionOrigin) {
     with_rows(cx, |rows| {
         let title = suggest_title(rows.shown.framework, Some(rows.shown.review), &origin);
         let entries = vec![
@@ -151,15 +152,15 @@ pub fn add_action(cx: &mut PageContext<'_, Drafts>, origin: ActionOrigin) {
 }
 
 /// Shows Plan with an empty row for a finding.
-pub fn add_finding(cx: &mut PageContext<'_, Drafts>) {
-    cx.drafts.page.begins_finding = true;
+pub fn add_finding(cx: &mut PageContext<'_, PageState>) {
+    cx.page_state.page.begins_finding = true;
     cx.push_effect(Effect::Go(Screen::Plan));
 }
 
 /// Saves the cells that were left open and lets the rows move, because a page without them is shown.
-pub fn save_open_cells(cx: &mut PageContext<'_, Drafts>) {
-    cx.drafts.page.held = None;
-    if cx.drafts.page.cells.values().any(|it| !it.is_empty()) {
+pub fn save_open_cells(cx: &mut PageContext<'_, PageState>) {
+    cx.page_state.page.held = None;
+    if cx.page_state.page.cells.values().any(|it| !it.is_empty()) {
         with_rows(cx, |rows| {
             rows.save_all();
         });
@@ -167,7 +168,7 @@ pub fn save_open_cells(cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Draws the findings on Result, and below them the `gaps` that have none.
-pub fn draw_findings(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, gaps: &FurtherGaps) {
+pub fn draw_findings(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, gaps: &FurtherGaps) {
     with_rows(cx, |rows| {
         text::heading(ui, &rows.view.count_findings());
         rows.draw_findings(ui);
@@ -180,22 +181,22 @@ pub fn draw_findings(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, gaps: &Furth
 }
 
 /// Draws Plan.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    cx.drafts.page.keep_early_text(ui);
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    cx.page_state.page.keep_early_text(ui);
     let Some((synced, ShownReview { workspace, review, framework })) =
         cx.synced_workspace().zip(cx.shown())
     else {
         layout::empty(ui, icon::ROUTE, tr!("plan-on-its-way"), None);
         return;
     };
-    let shows_targets = cx.drafts.page.shows_targets;
+    let shows_targets = cx.page_state.page.shows_targets;
     ui.push_id(shows_targets, |ui| {
         layout::column(ui, theme::WIDE, |ui| {
             if !shows_targets {
                 return with_rows(cx, |rows| draw_plan(ui, rows));
             }
             let compute = || TargetsPage::new(workspace, review, framework);
-            let page = cx.drafts.page.targets_page.get_or_compute(synced, review.id, compute);
+            let page = cx.page_state.page.targets_page.get_or_compute(synced, review.id, compute);
             draw_targets(ui, cx, &page);
         });
     });
@@ -266,7 +267,7 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
 fn draw_menu_entries(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
     let has_targets = defaults::offers_targets(rows.shown.framework, rows.shown.review);
     if has_targets && picker::list_entry(ui, false, tr!("targets-targets")).clicked() {
-        rows.cx.drafts.page.shows_targets = true;
+        rows.cx.page_state.page.shows_targets = true;
     }
     tell::draw_menu_entry(ui, rows.cx);
     if rows.may_plan {
@@ -281,18 +282,18 @@ fn draw_menu_entries(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
     }
 }
 
-fn draw_targets(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
+fn draw_targets(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &TargetsPage) {
     layout::header(ui, &PageHead { title: tr!("targets-targets"), subtitle: "" }, |ui| {
         let back = Button::primary(tr!("plan-back")).icon(icon::ARROW_LEFT).ignores_enter();
         if back.ui(ui).clicked() {
-            cx.drafts.page.shows_targets = false;
+            cx.page_state.page.shows_targets = false;
         }
     });
     targets::draw_details(ui, cx, page);
 }
 
 /// Opens the dialog that records that `routine` was done. Plan shows it.
-pub(crate) fn complete_routine(cx: &mut PageContext<'_, Drafts>, routine: ActionId) {
-    cx.drafts.page.completion =
+pub(crate) fn complete_routine(cx: &mut PageContext<'_, PageState>, routine: ActionId) {
+    cx.page_state.page.completion =
         Some(routines::CompletionForm::new(routine, local_time::local_day(cx.now)));
 }

@@ -41,32 +41,32 @@ pub use self::more::ResultDialog;
 
 /// State of Result, and of the pages and dialogs that belong to it.
 #[derive(Debug, Default)]
-pub struct Drafts {
+pub struct PageState {
     /// On Result.
-    pub page: ResultDraft,
+    pub page: ResultState,
     /// The dialog Share.
-    pub share: share::ShareDraft,
+    pub share: share::ShareState,
 }
 
 /// Expanded sections, input and caches of Result.
 #[derive(Debug, Default)]
-pub struct ResultDraft {
+pub struct ResultState {
     /// Whether “Why this tier” is folded out.
     shows_reasons: bool,
-    questions: questions::QuestionsDraft,
+    questions: questions::QuestionsState,
     dialog: Option<ResultDialog>,
     /// The summary that is being written.
     pub(crate) editors: editor::Editors,
     finish: Option<finish::FinishDialog>,
     author: finish::AuthorOffer,
     /// Input for signing the result.
-    sign_off: sign_off::SignOffDraft,
+    sign_off: sign_off::SignOffState,
     /// Another framework that the result is mapped to.
-    crosswalk: crosswalk_reading::CrosswalkDraft,
+    crosswalk: crosswalk_reading::CrosswalkState,
     page: PageMemo<(ReviewId, Date), Option<ResultPage>>,
 }
 
-impl ResultDraft {
+impl ResultState {
     /// Opens `dialog` once Result is shown.
     pub fn open(&mut self, dialog: ResultDialog) {
         self.dialog = Some(dialog);
@@ -110,14 +110,14 @@ impl ResultPage {
 
 /// Returns the content of the page. Before the reveal there is none, because a respondent would take their own answers for the result.
 fn visible_page(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
 ) -> Arc<Option<ResultPage>> {
     let synced = cx.synced_workspace().filter(|_| shown.workspace.reading(shown.review).is_ok());
     let (Some(synced), today) = (synced, local_time::local_day(cx.now)) else {
         return Arc::default();
     };
-    cx.drafts
+    cx.page_state
         .page
         .page
         .get_or_compute(synced, (shown.review.id, today), || ResultPage::new(shown, today))
@@ -126,8 +126,8 @@ fn visible_page(
 /// Draws Result. `draw_findings` draws the rows of Plan, and the gaps below them.
 pub fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    draw_findings: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>, &FurtherGaps),
+    cx: &mut PageContext<'_, PageState>,
+    draw_findings: impl FnOnce(&mut Ui, &mut PageContext<'_, PageState>, &FurtherGaps),
 ) {
     let Some(shown) = cx.shown() else {
         return layout::column(ui, theme::WIDE, |ui| draw_without_review(ui, cx));
@@ -142,11 +142,11 @@ pub fn ui(
             draw_head(ui, cx, shown);
             notices::ui(ui, cx, shown, page);
             banner::ui(ui, cx, shown, page);
-            let unfolded = &mut cx.drafts.page.questions;
+            let unfolded = &mut cx.page_state.page.questions;
             unfolded.follow(shown);
             cards::ui(ui, &mut cards::Cards { view: &page.view, framework, unfolded });
             questions::ui(ui, cx, shown, page);
-            let unfolded = &mut cx.drafts.page.questions;
+            let unfolded = &mut cx.page_state.page.questions;
             cards::draw_changes(ui, &mut cards::Cards { view: &page.view, framework, unfolded });
             ui.add_space(theme::XS);
             draw_findings(ui, cx, &page.view.gaps);
@@ -171,7 +171,7 @@ pub fn ui(
     sign_off::draw_dialog(ui, cx, shown);
 }
 
-fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     text::title(ui, Screen::Result.title());
     if cx.review().is_some() {
         layout::empty(ui, icon::SHIELD_CHECK, tr!("plan-on-its-way"), None);
@@ -182,7 +182,7 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Draws the title with the state of the signatures, and the buttons.
-fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
     let assessment = shown.workspace.assessments.get(&shown.review.assessment);
     let title = assessment.map(|it| it.title.as_str()).filter(|it| !it.is_empty());
     layout::title_with_controls(ui, title.unwrap_or(Screen::Result.title()), |ui| {
@@ -193,13 +193,13 @@ fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'
 }
 
 /// Draws the buttons beside the title: the ways to share and to finish, and the next step.
-fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
     let step = next_step::find(cx);
     // A report has no result while other people's answers are hidden.
     let is_early = shown.workspace.reading(shown.review) == Ok(Reading::Early);
     let share = Button::secondary(tr!("results-share-title")).ignores_enter();
     if !is_early && *step != NextStep::Share && share.ui(ui).clicked() {
-        cx.drafts.share.open();
+        cx.page_state.share.open();
     }
     if *step != NextStep::Finish {
         finish::draw_button(ui, cx, shown);
@@ -208,9 +208,9 @@ fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevie
 }
 
 /// Opens the dialog that finishes the review shown.
-pub(crate) fn begin_finishing(cx: &mut PageContext<'_, Drafts>) {
+pub(crate) fn begin_finishing(cx: &mut PageContext<'_, PageState>) {
     if let Some((workspace, review)) = cx.workspace().zip(cx.review()) {
-        cx.drafts.page.finish =
+        cx.page_state.page.finish =
             Some(finish::FinishDialog::new(workspace, review, local_time::local_day(cx.now)));
         finish::offer_author(cx);
     }

@@ -14,27 +14,27 @@ pub mod welcome;
 
 /// State of the pages and dialogs of the setup.
 #[derive(Debug, Default)]
-pub struct Drafts {
+pub struct PageState {
     /// On Welcome.
-    pub welcome: welcome::WelcomeDraft,
+    pub welcome: welcome::WelcomeState,
     /// The dialog that restores a backup, while it is open.
-    pub restore: Option<restore::RestoreDraft>,
+    pub restore: Option<restore::RestoreState>,
     /// On Join.
-    pub join: join::JoinDraft,
+    pub join: join::JoinPageState,
     /// The dialog for joining by file, which any page can open.
-    pub join_file: join_file::JoinFileDraft,
+    pub join_file: join_file::JoinFileState,
     /// On Sync and backup.
-    pub exchange: exchange::ExchangeDraft,
+    pub exchange: exchange::ExchangeState,
     /// Folders that are being chosen, added, read or removed.
-    pub folders: folders::FoldersDraft,
+    pub folders: folders::FoldersState,
     /// The dialog about backup and key, which any page can open.
-    pub safety: safety::SafetyDraft,
+    pub safety: safety::SafetyDialogState,
     /// In the details and the import of a framework.
-    pub frameworks: frameworks::FrameworksDraft,
+    pub frameworks: frameworks::FrameworksState,
     /// On New review.
-    pub new_review: new_review::NewReviewDraft,
+    pub new_review: new_review::NewReviewState,
     /// On Settings.
-    pub settings: settings::SettingsDraft,
+    pub settings: settings::SettingsState,
     /// The dialog for exporting or importing a bundle.
-    pub bundles: bundles::BundleDraft,
+    pub bundles: bundles::BundleState,
 }

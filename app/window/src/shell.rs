@@ -6,12 +6,12 @@ pub mod correct;
 pub(crate) mod demo;
 pub mod details;
 mod devices;
-pub mod drafts;
 pub mod dropped_files;
 mod duplicates;
 pub mod erasures;
 mod guide;
 mod overlays;
+pub mod page_states;
 pub mod routing;
 mod search;
 mod sidebar;
@@ -31,7 +31,7 @@ use muster_core::{
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::background::BackgroundState;
 
-use self::drafts::ShellContext;
+use self::page_states::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
     files, home,
@@ -60,7 +60,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
         return draw_toasts(ui, cx);
     }
     let is_interview = cx.state.screen == Screen::Answer
-        && cx.drafts.answer.is_interview()
+        && cx.page_state.answer.is_interview()
         && cx.shown().is_some();
     if cx.state.has_sidebar(cx.node_state) && !is_interview {
         draw_with_sidebar(ui, cx, window);
@@ -199,7 +199,7 @@ fn draw_missed_news(ui: &mut Ui, cx: &mut ShellContext<'_>) {
             panel.show(ui, |ui| feedback::notice(ui, &sentence, None));
         }
     } else if cx.state.screen == Screen::Answer
-        && !cx.drafts.answer.is_interview()
+        && !cx.page_state.answer.is_interview()
         && let Some((sentence, intent)) = late::offer_late_answers(workspace, review)
     {
         if panel

@@ -1,5 +1,5 @@
 //! Work that ends in a later frame: a request to the node, or a job on a background thread. The page that waits for
-//! the result keeps the task in its draft.
+//! the result keeps the task in its page state.
 //!
 //! Dropping a task discards the result. The work is still carried out.
 

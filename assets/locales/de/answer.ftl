@@ -84,7 +84,7 @@ answer-last-time = letztes Mal
 answer-asked-for-recent = Verlangt: { $kind }, nicht älter als { $days } Tage
 answer-asked-for = Verlangt: { $kind }
 
-answer-unready-nothing = Entwurf auf diesem Gerät: wird gespeichert, sobald Sie antworten
+answer-unready-nothing = Bleibt auf diesem Gerät und wird gespeichert, sobald Sie antworten
 answer-unready-reason = Noch nicht gespeichert: „nicht anwendbar“ braucht eine Begründung
 answer-unready-number = Noch nicht gespeichert: Geben Sie eine Zahl wie 1500 oder 2,6 ein
 answer-unready-percent = Noch nicht gespeichert: Geben Sie eine Zahl von 0 bis 100 ein

@@ -96,6 +96,6 @@ shell-find-review = Durchgang
 shell-find-workspace = Organisation
 shell-no-match = Keine Treffer
 shell-bell-workspace = In dieser Organisation
-shell-draft-not-stored = Ihr ungespeicherter Text kann nicht als Entwurf gesichert werden
+shell-text-not-stored = Ihr ungespeicherter Text kann auf diesem Gerät nicht gesichert werden
 shell-settings-not-saved = Ihre Einstellungen können nicht gespeichert werden
 shell-not-stored-remedy = Die Änderungen gehen beim Beenden verloren. Prüfen Sie den freien Speicherplatz und die Berechtigungen des Datenordners

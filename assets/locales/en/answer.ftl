@@ -84,7 +84,7 @@ answer-last-time = last time
 answer-asked-for-recent = Requested: { $kind }, no older than { $days } days
 answer-asked-for = Requested: { $kind }
 
-answer-unready-nothing = Kept as a draft on this device: it will be saved as soon as you answer
+answer-unready-nothing = Kept on this device: it will be saved as soon as you answer
 answer-unready-reason = Not saved yet: “not applicable” needs a reason
 answer-unready-number = Not saved yet: enter a number like 1500 or 2.6
 answer-unready-percent = Not saved yet: enter a number from 0 to 100

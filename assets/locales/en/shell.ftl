@@ -96,6 +96,6 @@ shell-find-review = Review
 shell-find-workspace = Organisation
 shell-no-match = Nothing matches your search
 shell-bell-workspace = In this organisation
-shell-draft-not-stored = Your unsaved text can't be kept as a draft
+shell-text-not-stored = Your unsaved text can't be kept on this device
 shell-settings-not-saved = Your settings can't be saved
 shell-not-stored-remedy = The changes will be lost when Muster closes. Check the free disk space and the permissions of the data folder

@@ -37,15 +37,20 @@ fn decode(author: DeviceId, bytes: &[u8]) -> DocumentEdit {
     DocumentEdit::decode(STREAM, author, bytes).unwrap()
 }
 
-/// Drafts an answer, or takes one back, without applying it.
-fn draft(lane: &SharedDocument, author: DeviceId, name: &str, id: Option<&str>) -> DocumentEdit {
+/// Prepares an answer, or its removal, without applying it.
+fn prepare_answer(
+    lane: &SharedDocument,
+    author: DeviceId,
+    name: &str,
+    id: Option<&str>,
+) -> DocumentEdit {
     let prepared = Lane(lane).prepare_edit(Timestamp(1000), &[(question(name), id.map(option))]);
     decode(author, &prepared.unwrap())
 }
 
 /// Answers a question.
 fn answer(lane: &mut SharedDocument, author: DeviceId, name: &str, id: &str) -> DocumentEdit {
-    let edit = draft(lane, author, name, Some(id));
+    let edit = prepare_answer(lane, author, name, Some(id));
     assert_eq!(lane.apply_edits([&edit]), BTreeMap::new());
     edit
 }

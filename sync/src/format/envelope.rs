@@ -301,7 +301,7 @@ impl VerifiedEnvelope {
 
 /// Header fields that the author chooses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct EnvelopeDraft {
+pub struct HeaderFields {
     /// Its place among the author's envelopes, from 1.
     pub seq: u32,
     /// The author's envelope before it; [`NO_PREV`] for the first.
@@ -317,11 +317,11 @@ pub struct EnvelopeDraft {
 pub fn seal_envelope(
     signer: &Signer,
     workspace: Option<WorkspaceId>,
-    draft: &EnvelopeDraft,
+    fields: &HeaderFields,
     key: &ContentKey,
     payload: &[u8],
 ) -> Result<VerifiedEnvelope, EnvelopeFlaw> {
-    let EnvelopeDraft { seq, prev, stream, kind, nonce } = *draft;
+    let HeaderFields { seq, prev, stream, kind, nonce } = *fields;
     let author = signer.device_id();
     let key_id = key.id();
     let head = bytes::write_header(&EnvelopeHeader {

@@ -40,8 +40,8 @@ pub enum Letter {
 /// A step in asking a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ContactEvent {
-    Drafted(Letter),
-    /// The user got the draft or its text, and may have sent it.
+    Written(Letter),
+    /// The user got the mail or its text, and may have sent it.
     Opened(Letter),
     /// The user said that they sent it.
     Sent(Letter),

@@ -36,7 +36,7 @@ use super::{
 };
 use crate::{format::keys::identity::Identity, transport::net::ProxyUrl};
 
-/// Time between two searches for old mail drafts, and between attempts at unfinished steps.
+/// Time between two searches for old outgoing mails, and between attempts at unfinished steps.
 const CLEAN_UP_INTERVAL: Duration = Duration::from_mins(1);
 /// Time between two looks for a new proxy setting, and for a network that another process has given up.
 const NETWORK_CHECK_INTERVAL: Duration = Duration::from_secs(2);
@@ -49,7 +49,7 @@ pub(super) struct NodeActor {
     open_workspaces: BTreeMap<WorkspaceId, OpenWorkspace>,
     failed_to_open: Vec<UnopenedWorkspace>,
     other_formats: Vec<(PathBuf, OtherFormat)>,
-    /// Failed deletions of key copies and mail drafts. Open workspaces keep their other unfinished steps.
+    /// Failed deletions of key copies and outgoing mails. Open workspaces keep their other unfinished steps.
     unfinished: Vec<UnfinishedStep>,
     /// The proxy setting, as it was last read.
     proxy: Option<ProxyUrl>,
@@ -95,7 +95,7 @@ impl NodeActor {
             network_check: Routine::every(NETWORK_CHECK_INTERVAL),
         };
         actor.find_workspaces()?;
-        actor.remove_old_mail_drafts();
+        actor.remove_old_outgoing_mails();
         actor.publish_state();
         Ok(actor)
     }
@@ -172,7 +172,7 @@ impl NodeActor {
         work::count(|it| &it.ticks);
         let checks_network = self.network_check.take_due(self.context.now());
         if self.clean_up.take_due(self.context.now()) {
-            self.remove_old_mail_drafts();
+            self.remove_old_outgoing_mails();
             self.retry_unfinished_steps();
         }
         let now = clock::now();

@@ -268,9 +268,9 @@ impl NodeHandle {
         self.run_in(workspace, move |open| open.note_safety_step(step)).await
     }
 
-    /// Removes the mail drafts of all workspaces before their time is over.
-    pub async fn remove_mail_drafts(&self) -> Result<(), CommandError> {
-        self.run(|actor| actor.remove_mail_drafts()).await
+    /// Removes the outgoing mails of all workspaces before their time is over.
+    pub async fn remove_outgoing_mails(&self) -> Result<(), CommandError> {
+        self.run(|actor| actor.remove_outgoing_mails()).await
     }
 
     /// Checks every signature again, and rebuilds every view from the log. Damaged files in its folders are replaced.
@@ -292,19 +292,19 @@ impl NodeHandle {
         self.exchange_folders(workspace).await.map(drop)
     }
 
-    /// Stores text that the user has typed and not saved yet, in place of the former text. `draft` has the window's own
+    /// Stores text that the user has typed and not saved yet, in place of the former text. `text` has the window's own
     /// format; an empty one removes the stored text.
-    pub async fn save_draft(
+    pub async fn store_unsaved_text(
         &self,
         workspace: WorkspaceId,
-        draft: Vec<u8>,
+        text: Vec<u8>,
     ) -> Result<(), CommandError> {
-        self.run(move |actor| actor.save_draft(workspace, &draft)).await
+        self.run(move |actor| actor.store_unsaved_text(workspace, &text)).await
     }
 
-    /// Returns the text that [`Self::save_draft`] stored; empty if there is none.
-    pub async fn read_draft(&self, workspace: WorkspaceId) -> Result<Vec<u8>, CommandError> {
-        self.run(move |actor| actor.read_draft(workspace)).await
+    /// Returns the text that [`Self::store_unsaved_text`] stored; empty if there is none.
+    pub async fn read_unsaved_text(&self, workspace: WorkspaceId) -> Result<Vec<u8>, CommandError> {
+        self.run(move |actor| actor.read_unsaved_text(workspace)).await
     }
 }
 

@@ -484,8 +484,8 @@ pub enum NodeEvent {
     CopyOnline { workspace: WorkspaceId },
     /// A step was added to [`NodeState::unfinished`].
     StepFailed(UnfinishedStep),
-    /// Text that is typed and not saved yet could not be stored as a draft.
-    DraftNotStored { workspace: WorkspaceId },
+    /// Text that is typed and not saved yet could not be stored.
+    UnsavedTextNotStored { workspace: WorkspaceId },
     /// A warning for the user.
     Warning { workspace: WorkspaceId, sentence: String },
 }

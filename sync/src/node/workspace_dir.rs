@@ -1,7 +1,7 @@
 //! Folder layout of workspaces on disk: one folder each, with its key file and its log.
 
-pub(super) mod draft;
 pub(super) mod stored_name;
+pub(super) mod unsaved_text;
 
 use std::{
     fs, io,
@@ -16,8 +16,8 @@ use crate::store::{self, SalvagedLog, disk, folder};
 
 /// Beginning of the name that a conflict copy gets once it is merged.
 const MERGED: &str = "merged-";
-/// Time for which mail drafts are kept. They can't be sealed, because a mail program has to read them.
-const MAIL_DRAFT_LIFETIME: Duration = Duration::from_hours(1);
+/// Time for which outgoing mails are kept. They can't be sealed, because a mail program has to read them.
+const OUTGOING_MAIL_LIFETIME: Duration = Duration::from_hours(1);
 
 /// The folder of one workspace, named after it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -153,7 +153,7 @@ impl WorkspaceDir {
         for entry in entries {
             let name = entry.file_name();
             let removed = if name == super::REQUESTS_FOLDER {
-                self.remove_mail_drafts()
+                self.remove_outgoing_mails()
             } else if PREFIXES.iter().any(|it| name.to_string_lossy().starts_with(it)) {
                 folder::remove_if_exists(&entry.path())
             } else {
@@ -164,18 +164,18 @@ impl WorkspaceDir {
         failures
     }
 
-    pub(super) fn remove_mail_drafts(&self) -> io::Result<()> {
+    pub(super) fn remove_outgoing_mails(&self) -> io::Result<()> {
         fs::remove_dir_all(self.folder.join(super::REQUESTS_FOLDER)).or_else(folder::ignore_missing)
     }
 
-    /// Removes the mail drafts once their time is over. A clock that was set back doesn't prolong it.
-    pub(super) fn remove_old_mail_drafts(&self, now: Timestamp) -> io::Result<()> {
+    /// Removes the outgoing mails once their time is over. A clock that was set back doesn't prolong it.
+    pub(super) fn remove_old_outgoing_mails(&self, now: Timestamp) -> io::Result<()> {
         let Ok(data) = fs::metadata(self.folder.join(super::REQUESTS_FOLDER)) else {
             return Ok(());
         };
         let written = data.modified()?.duration_since(UNIX_EPOCH).unwrap_or_default();
         let age = written.abs_diff(Duration::from_millis(now.0));
-        if age < MAIL_DRAFT_LIFETIME { Ok(()) } else { self.remove_mail_drafts() }
+        if age < OUTGOING_MAIL_LIFETIME { Ok(()) } else { self.remove_outgoing_mails() }
     }
 
     pub(super) fn folder(&self) -> &Path {
@@ -200,8 +200,8 @@ impl WorkspaceDir {
         self.folder.join("log.sqlite")
     }
 
-    /// File of the draft: text that is typed and not saved yet.
-    pub(super) fn draft_path(&self) -> PathBuf {
+    /// File of the text that is typed and not saved yet.
+    pub(super) fn unsaved_text_path(&self) -> PathBuf {
         self.folder.join("draft")
     }
 

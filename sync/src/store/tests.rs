@@ -4,7 +4,7 @@ use muster_base::ids::StreamId;
 
 use super::*;
 use crate::format::{
-    envelope::{EnvelopeDraft, EnvelopeKind, NO_PREV, seal_envelope},
+    envelope::{EnvelopeKind, HeaderFields, NO_PREV, seal_envelope},
     keys::{ContentKey, identity::Identity},
 };
 
@@ -20,10 +20,10 @@ pub(super) fn envelopes(lens: &[usize]) -> (WorkspaceId, Vec<VerifiedEnvelope>) 
     for (seq, len) in (1..).zip(lens) {
         let kind = if seq == 1 { EnvelopeKind::Control } else { EnvelopeKind::FreeText };
         let prev = written.last().map_or(NO_PREV, VerifiedEnvelope::id);
-        let draft = EnvelopeDraft { seq, prev, stream: StreamId::CONTROL, kind, nonce: [3; 24] };
+        let fields = HeaderFields { seq, prev, stream: StreamId::CONTROL, kind, nonce: [3; 24] };
         let workspace = written.first().map(VerifiedEnvelope::workspace);
         written.push(
-            seal_envelope(ann().signer(), workspace, &draft, &key, &vec![0x5a; *len]).unwrap(),
+            seal_envelope(ann().signer(), workspace, &fields, &key, &vec![0x5a; *len]).unwrap(),
         );
     }
     (written[0].workspace(), written)

@@ -190,9 +190,10 @@ fn a_review_that_was_started_twice_is_merged_and_every_answer_stays_its_persons(
         holder.sync_with(other);
 
         // A reply to the request from the duplicate arrives in the kept review.
-        let drafts = std::fs::read_dir(&opened[usize::from(!is_anas)].1).unwrap().flatten();
-        let draft = drafts.map(|it| it.path()).find(|it| it.extension().unwrap() == "eml").unwrap();
-        let request = std::fs::read_to_string(draft).unwrap().replace("\r\n ", " ");
+        let outbox = std::fs::read_dir(&opened[usize::from(!is_anas)].1).unwrap().flatten();
+        let outgoing =
+            outbox.map(|it| it.path()).find(|it| it.extension().unwrap() == "eml").unwrap();
+        let request = std::fs::read_to_string(outgoing).unwrap().replace("\r\n ", " ");
         let subject = request.lines().find(|it| it.starts_with("Subject:")).unwrap();
         let reply = temp_dir.path().join("reply.eml");
         std::fs::write(&reply, format!("From: gus@example.org\n{subject}\n\nS5: 4\n")).unwrap();

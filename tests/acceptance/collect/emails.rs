@@ -5,14 +5,14 @@ use std::{fs, path::Path, sync::Arc};
 use muster_core::text::i18n::Locale;
 use muster_intake::{
     ask::{AskTarget, answers::EmailAnswers, request::RequestText},
-    mail::{AttachedFile, draft::MailDraft, unpack::UnpackedFiles},
+    mail::{AttachedFile, outgoing::OutgoingMail, unpack::UnpackedFiles},
 };
 use muster_model::content::edit::Contact;
 
 use super::delivery::{ana_and_ben, beside, join_by_file};
 use crate::support::devices::Device;
 
-/// Writes Ana's drafts, and returns the path of the one for `name`.
+/// Writes Ana's emails, and returns the path of the one for `name`.
 fn ask(ana: &Device, name: &str) -> String {
     ana.ok(&["ask", "--out", &beside(ana, "drafts"), "--force"]);
     beside(ana, &format!("drafts/{name}.eml"))
@@ -24,7 +24,7 @@ fn attachment_of(email: &str) -> Option<Vec<u8>> {
 
 /// Puts an email with an attachment into the folder `inbox`, and returns its path.
 fn receive(device: &Device, body: &str, bytes: Vec<u8>) -> String {
-    let email = MailDraft {
+    let email = OutgoingMail {
         name: String::new(),
         address: String::new(),
         text: RequestText { subject: "Questions".to_owned(), body: body.to_owned() },

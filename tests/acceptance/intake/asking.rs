@@ -71,7 +71,7 @@ pub(crate) fn ask_by_email(device: &Device, name: &str, opening: Option<&str>) -
         language: Locale::English,
         now: clock::now(),
     };
-    device.run_case(&case).unwrap().facts.files.remove(0).draft.unwrap().text.body
+    device.run_case(&case).unwrap().facts.files.remove(0).mail.unwrap().text.body
 }
 
 fn import(device: &Device, mail: &str) {

@@ -32,8 +32,9 @@ fn a_refused_table_leaves_nothing_behind() {
         let file = write(&ana, name, format!("question,level\n{rows}\n"));
         let refused = ana.run(&[&["import", &file], options].concat());
         assert_ne!(refused.code, 0, "{refused:?}");
-        let draft = ana.with_node(async |node| node.read_draft(before.workspace.id).await.unwrap());
-        assert!(draft.is_empty(), "{refused:?}");
+        let unsaved =
+            ana.with_node(async |node| node.read_unsaved_text(before.workspace.id).await.unwrap());
+        assert!(unsaved.is_empty(), "{refused:?}");
         assert_eq!(ana.snapshot().workspace.reviews, before.workspace.reviews);
     }
 }

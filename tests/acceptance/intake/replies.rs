@@ -24,9 +24,9 @@ pub(crate) fn review_with_guests(folder: &Path) -> Device {
     ana
 }
 
-/// Decodes the quoted-printable text of a draft.
-fn decode_draft(draft: &str) -> String {
-    let (_, body) = draft.split_once("\r\n\r\n").unwrap();
+/// Decodes the quoted-printable text of an email.
+fn decode_email(outgoing: &str) -> String {
+    let (_, body) = outgoing.split_once("\r\n\r\n").unwrap();
     let joined = body.replace("=\r\n", "");
     let mut bytes = Vec::new();
     let mut rest = joined.as_bytes();
@@ -65,19 +65,22 @@ fn reply(request: &str, from: &str, answers: &[(&str, &str)]) -> String {
 fn a_guest_answers_by_mail_and_a_reply_counts_once() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let drafts = temp_dir.path().join("drafts");
+    let outbox = temp_dir.path().join("drafts");
     let replies = temp_dir.path().join("replies");
-    let out = drafts.to_str().unwrap();
+    let out = outbox.to_str().unwrap();
     // The opening is remembered. Although it reads like an answer, a reply that quotes it has none.
     let opening = "The board meets in May.\nS3 4 was our goal for this year.";
     let text = crate::intake::asking::ask_by_email(&ana, "Jana", Some(opening));
     assert!(text.contains(opening) && text.contains("\nAna Sommer\n"), "{text}");
     ana.ok(&["ask", "Jana", "--out", out]);
-    let draft = fs::read_to_string(drafts.join("Jana Novak.eml")).unwrap();
-    assert!(decode_draft(&draft).contains(opening), "{draft}");
-    assert!(draft.contains("X-Unsent: 1\r\n") && draft.contains("<jana@example.com>"), "{draft}");
-    assert_eq!(draft.matches('\n').count(), draft.matches("\r\n").count());
-    let request = decode_draft(&draft);
+    let outgoing = fs::read_to_string(outbox.join("Jana Novak.eml")).unwrap();
+    assert!(decode_email(&outgoing).contains(opening), "{outgoing}");
+    assert!(
+        outgoing.contains("X-Unsent: 1\r\n") && outgoing.contains("<jana@example.com>"),
+        "{outgoing}"
+    );
+    assert_eq!(outgoing.matches('\n').count(), outgoing.matches("\r\n").count());
+    let request = decode_email(&outgoing);
     assert!(
         request.contains("Hello Jana Novak,")
             && request.contains("3 and 4.\nS1 Security roles:\n\nS2 "),
@@ -86,9 +89,9 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
     assert!(request.contains("a percentage from 0 to 100\n"), "{request}");
     let prompts = request.lines().filter(|it| it.starts_with('S') && it.ends_with(':'));
     let prompts = prompts.filter(|it| !it.contains("optional")).count();
-    assert!(draft.contains(&format!(" {prompts} questions")), "{draft}");
+    assert!(outgoing.contains(&format!(" {prompts} questions")), "{outgoing}");
     assert!(request.contains("minutes. Please answer by 31 January 2099."), "{request}");
-    let reminder = fs::read_to_string(drafts.join("2099-01-31.ics")).unwrap();
+    let reminder = fs::read_to_string(outbox.join("2099-01-31.ics")).unwrap();
     assert!(
         reminder.contains("DTSTART;VALUE=DATE:20990131\r\n") && reminder.contains("Jana Novak"),
         "{reminder}"
@@ -123,13 +126,13 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
     assert!(ana.ok(&["answer", "S2", "--for", "Jana"]).contains("by phone"));
     assert_eq!(ana.json(&["import", replies])["changed"], 0);
     assert!(
-        !decode_draft(&write_drafts(&ana, "Jana Novak.eml")).contains("\nS1 "),
+        !decode_email(&write_emails(&ana, "Jana Novak.eml")).contains("\nS1 "),
         "the next request has only open questions"
     );
 }
 
-/// Writes requests to all guests, and returns one of the drafts.
-fn write_drafts(ana: &Device, name: &str) -> String {
+/// Writes requests to all guests, and returns one of the emails.
+fn write_emails(ana: &Device, name: &str) -> String {
     let files = ana.json(&["ask"]);
     let files = files["files"].as_array().unwrap();
     let path = files.iter().filter_map(|it| it["file"].as_str()).find(|it| it.ends_with(name));
@@ -140,7 +143,7 @@ fn write_drafts(ana: &Device, name: &str) -> String {
 fn guests_with_many_questions_get_a_sheet_and_a_folder_of_sheets_can_be_imported() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let mail = write_drafts(&ana, "Ben Adler.eml");
+    let mail = write_emails(&ana, "Ben Adler.eml");
     assert!(mail.contains("spreadsheetml.sheet") && mail.contains("Ben Adler.xlsx"), "{mail}");
     let sheets = temp_dir.path().join("sheets");
     ana.ok(&["ask", "--sheets", sheets.to_str().unwrap()]);
@@ -173,7 +176,7 @@ fn guests_with_many_questions_get_a_sheet_and_a_folder_of_sheets_can_be_imported
 fn a_reply_that_answers_every_question_is_submitted_automatically() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let request = decode_draft(&write_drafts(&ana, "Jana Novak.eml"));
+    let request = decode_email(&write_emails(&ana, "Jana Novak.eml"));
     let names =
         request.lines().filter(|it| it.ends_with(':')).filter_map(|it| it.split(' ').next());
     let answers: Vec<(&str, &str)> = names.map(|it| (it, "3")).collect();
@@ -465,12 +468,12 @@ fn a_reply_without_a_code_needs_the_review_option_if_several_reviews_are_open() 
 
 /// Asks all guests, and returns the code of the one called `name`.
 pub(crate) fn code_of(ana: &Device, name: &str) -> String {
-    request_code(&write_drafts(ana, &format!("{name}.eml"))).to_owned()
+    request_code(&write_emails(ana, &format!("{name}.eml"))).to_owned()
 }
 
-/// Returns the code of the request in the subject of a draft.
-fn request_code(draft: &str) -> &str {
-    let (_, after) = draft.split_once("Subject:").unwrap();
+/// Returns the code of the request in the subject of an email.
+fn request_code(outgoing: &str) -> &str {
+    let (_, after) = outgoing.split_once("Subject:").unwrap();
     let (subject, _) = after.split_once("\r\nX-").or_else(|| after.split_once("\r\n\r\n")).unwrap();
     subject.split_once('[').unwrap().1.split_once(']').unwrap().0
 }

@@ -39,8 +39,8 @@ pub(crate) fn ask(ana: &Device, language: Locale) -> String {
     let mut owners = request::owners_to_ask(&workspace, &review, &request_book(ana), today());
     owners.retain(|it| it.owner == ActionAssignee::Member(ana.member("Ben")));
     "ben@example.com".clone_into(&mut owners[0].address);
-    let drafts = TempDir::new().unwrap();
-    let target = AskTarget::Mails(drafts.path().to_owned());
+    let outbox = TempDir::new().unwrap();
+    let target = AskTarget::Mails(outbox.path().to_owned());
     let case = AskStatus {
         workspace,
         review: review.id,
@@ -49,7 +49,7 @@ pub(crate) fn ask(ana: &Device, language: Locale) -> String {
         overwrite: Overwrite::Never,
         language,
     };
-    ana.run_case(&case).unwrap().facts.files.remove(0).draft.unwrap().text.body
+    ana.run_case(&case).unwrap().facts.files.remove(0).mail.unwrap().text.body
 }
 
 pub(crate) fn mark_as_sent(ana: &Device) {

@@ -152,10 +152,10 @@ fn the_questions_of_an_invited_person_are_changed_by_a_new_invitation() {
 fn requests_to_different_people_go_into_one_folder() {
     let (folder, ana) = start(&[]);
     ana.ok(&["member", "add", "Ida", "Omar", "--area", "hr"]);
-    let drafts = folder.path().join("drafts");
-    let ask = |name| ana.run(&["ask", name, "--out", drafts.to_str().unwrap()]);
+    let outbox = folder.path().join("drafts");
+    let ask = |name| ana.run(&["ask", name, "--out", outbox.to_str().unwrap()]);
     assert_eq!([ask("Ida").code, ask("Omar").code], [0, 0]);
-    // Two drafts, and the calendar entry.
-    assert_eq!(fs::read_dir(&drafts).unwrap().count(), 3);
+    // Two emails, and the calendar entry.
+    assert_eq!(fs::read_dir(&outbox).unwrap().count(), 3);
     assert!(ask("Ida").err.contains("already exists"));
 }

@@ -22,7 +22,7 @@ use muster_sync::{
     format::{
         address::DeviceAddress,
         bundle::{self, BundleCover, BundleKeys, BundleLock},
-        envelope::{self, EnvelopeDraft, EnvelopeKind, MAX_RECORD, NO_PREV, SealedEnvelope},
+        envelope::{self, EnvelopeKind, HeaderFields, MAX_RECORD, NO_PREV, SealedEnvelope},
         index::{DevicePrefix, Digest, EnvelopeIndex, GroupSummary, IndexEntry},
         join_request::JoinRequest,
         keys::{ContentKey, KeysPayload, identity::Identity, wrap_key},
@@ -191,7 +191,7 @@ fn malformed_requests_to_join_are_refused() {
 
 fn record(payload: &[u8], kind: EnvelopeKind) -> Vec<u8> {
     let signer = Identity::from_seed([5; 32]);
-    let draft = EnvelopeDraft {
+    let fields = HeaderFields {
         seq: 1,
         prev: NO_PREV,
         stream: StreamId::from_bytes([6; 16]),
@@ -200,7 +200,7 @@ fn record(payload: &[u8], kind: EnvelopeKind) -> Vec<u8> {
     };
     let key = ContentKey::from_bytes([8; 32]);
     let workspace = Some(WorkspaceId::from_bytes([7; 32]));
-    let sealed = envelope::seal_envelope(signer.signer(), workspace, &draft, &key, payload);
+    let sealed = envelope::seal_envelope(signer.signer(), workspace, &fields, &key, payload);
     sealed.unwrap().record().to_vec()
 }
 
@@ -287,7 +287,7 @@ fn node_id(id: &str) -> NodeId {
 
 #[test]
 fn malformed_changes_to_lanes_are_refused() {
-    let draft_answer = |lane: &SharedDocument, question: &str, note: &str| {
+    let prepare_answer = |lane: &SharedDocument, question: &str, note: &str| {
         let answer = Answer {
             note: note.to_owned(),
             ..Answer::new(AnswerValue::Option("two".parse().unwrap()))
@@ -295,10 +295,10 @@ fn malformed_changes_to_lanes_are_refused() {
         Lane(lane).prepare_edit(Timestamp(1), &[(node_id(question), Some(answer))]).unwrap()
     };
     let mut original = SharedDocument::new(DocumentKind::Lane);
-    let first = draft_answer(&original, "gov", "why");
+    let first = prepare_answer(&original, "gov", "why");
     original.apply_edits([&decode_edit(&first).unwrap()]);
     let valid =
-        [first, draft_answer(&original, "gov", "another"), draft_answer(&original, "it", "")];
+        [first, prepare_answer(&original, "gov", "another"), prepare_answer(&original, "it", "")];
     let accepted = try_malformed(10, &valid, unchanged, |bytes| {
         let mut lane = original.clone();
         let Some(hostile) = decode_edit(bytes) else { return false };
@@ -308,7 +308,7 @@ fn malformed_changes_to_lanes_are_refused() {
         }
         check_size(&[bytes, &[0; 400]].concat(), &format!("{:?}", Lane(&lane).answers()));
         // An accepted lane can be read, saved and changed.
-        let later = draft_answer(&lane, "later", "still here");
+        let later = prepare_answer(&lane, "later", "still here");
         assert!(lane.apply_edits([&decode_edit(&later).unwrap()]).is_empty());
         assert!(Lane(&lane).answers().contains_key(&node_id("later")));
         true
@@ -319,7 +319,7 @@ fn malformed_changes_to_lanes_are_refused() {
 #[test]
 fn malformed_changes_to_dossiers_are_refused() {
     let review = ReviewId::from_bytes([3; 16]);
-    let draft_agreement = |dossier: &SharedDocument, text: &str| {
+    let prepare_agreement = |dossier: &SharedDocument, text: &str| {
         let agreed = Some(Agreement {
             value: None,
             decision: Decision::LeftOpen,
@@ -331,9 +331,9 @@ fn malformed_changes_to_dossiers_are_refused() {
         Dossier(dossier).prepare_edit(DEVICE, Timestamp(1), &[edit]).unwrap()
     };
     let mut original = SharedDocument::new(DocumentKind::Dossier);
-    let first = draft_agreement(&original, "first");
+    let first = prepare_agreement(&original, "first");
     original.apply_edits([&decode_edit(&first).unwrap()]);
-    let valid = [first, draft_agreement(&original, "second")];
+    let valid = [first, prepare_agreement(&original, "second")];
     try_malformed(11, &valid, unchanged, |bytes| {
         let mut dossier = original.clone();
         let Some(hostile) = decode_edit(bytes) else { return false };

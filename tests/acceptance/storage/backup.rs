@@ -232,22 +232,22 @@ fn a_data_folder_in_a_cloud_folder_is_pointed_out() {
 
 #[cfg(unix)]
 #[test]
-fn no_address_or_answer_stays_readable_after_the_mail_drafts_have_expired() {
+fn no_address_or_answer_stays_readable_after_the_outgoing_mails_have_expired() {
     let (_folder, ana, _code) = lone_consultant();
     record_guest(&ana, "Dora", 3);
     ana.ok(&["review", "end", "--yes"]);
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "open", "2027 H1"]);
     ana.ok(&["ask", "Dora", "--address", "dora@example.com"]);
-    let age_drafts = |minutes: u64| {
-        let drafts = fs::File::open(ana.log().with_file_name("requests")).unwrap();
-        let written = drafts.metadata().unwrap().modified().unwrap();
-        drafts.set_modified(written - Duration::from_mins(minutes)).unwrap();
+    let age_emails = |minutes: u64| {
+        let outbox = fs::File::open(ana.log().with_file_name("requests")).unwrap();
+        let written = outbox.metadata().unwrap().modified().unwrap();
+        outbox.set_modified(written - Duration::from_mins(minutes)).unwrap();
         ana.ok(&["org", "list"]);
     };
-    age_drafts(50);
+    age_emails(50);
     assert!(["dora@example.com", "(last time 3)"].iter().all(|it| contains_text(&ana.dir, it)));
-    age_drafts(11);
+    age_emails(11);
     for text in ["dora@example.com", "(last time 3)", "said by", "Dora"] {
         assert!(!contains_text(&ana.dir, text), "{text}");
     }

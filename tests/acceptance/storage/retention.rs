@@ -85,7 +85,7 @@ fn a_respondent_keeps_no_file_of_an_erased_person() {
 }
 
 #[test]
-fn mail_drafts_with_earlier_answers_are_erased_on_every_device() {
+fn outgoing_mails_with_earlier_answers_are_erased_on_every_device() {
     let team = Team::new(&[]);
     let Team { ana, ben, .. } = &team;
     ana.ok(&["member", "add", "Dora", "--dimensions", "staffing"]);

@@ -43,7 +43,7 @@ fn a_device_that_receives_an_erasure_reports_its_own_failure() {
 }
 
 #[test]
-fn key_copies_and_old_mail_drafts_are_reported_while_the_workspace_is_locked() {
+fn key_copies_and_old_outgoing_mails_are_reported_while_the_workspace_is_locked() {
     let (_temp_dir, ana) = start_review(FRAMEWORK);
     let protect = ["org", "protect", "passphrase"];
     assert_eq!(ana.run_with_input("seven ferries leave at dawn", &protect).code, 0);

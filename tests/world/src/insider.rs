@@ -26,7 +26,7 @@ use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
 use muster_sync::format::{
     crypto_provider::{CryptoProvider, SystemCrypto},
     envelope::{
-        self, EnvelopeDraft, EnvelopeKind as Kind, NO_PREV, SealedEnvelope, VerifiedEnvelope,
+        self, EnvelopeKind as Kind, HeaderFields, NO_PREV, SealedEnvelope, VerifiedEnvelope,
         edit_list,
     },
     keys::{self, ContentKey, KeysPayload, identity::Identity, keys_stream_key},
@@ -393,11 +393,11 @@ impl Insider {
     ) -> Vec<Vec<u8>> {
         let nonce = self.rng.bytes(24).try_into().unwrap_or([3; 24]);
         self.seq = self.seq.saturating_add(1);
-        let draft = EnvelopeDraft { seq: self.seq, prev: self.prev, stream, kind, nonce };
+        let fields = HeaderFields { seq: self.seq, prev: self.prev, stream, kind, nonce };
         let sealed = envelope::seal_envelope(
             self.identity.signer(),
             Some(self.workspace),
-            &draft,
+            &fields,
             key,
             payload,
         );

@@ -15,7 +15,7 @@ use muster_core::{
 use muster_intake::{
     ask::{self, Ask, AskPurpose, AskTarget, RequestFile},
     form::{self, WriteForm},
-    mail::draft::MailDraft,
+    mail::outgoing::OutgoingMail,
 };
 use muster_model::snapshot::progress::required_questions;
 use muster_sync::{
@@ -256,18 +256,18 @@ impl Args {
         let path = &file.path;
         let subject = match questions {
             Some(it) => labels::count(it, "question", "questions"),
-            None if file.draft.is_some() => {
+            None if file.mail.is_some() => {
                 labels::count(file.members.len(), "recipient", "recipients")
             }
             None if path.extension().is_some_and(|it| it == "ics") => "the due date".to_owned(),
             None => "the file that is attached to this draft".to_owned(),
         };
-        let no_address = file.draft.as_ref().is_some_and(|it| it.address.is_empty());
+        let no_address = file.mail.as_ref().is_some_and(|it| it.address.is_empty());
         let note = if no_address { ", without an address" } else { "" };
         out.line(format!("{}  {subject}{note}", path.display()))?;
-        let Some(draft) = &file.draft else { return Ok(()) };
+        let Some(mail) = &file.mail else { return Ok(()) };
         if self.text {
-            print_draft(draft, out)?;
+            print_mail(mail, out)?;
         }
         Ok(())
     }
@@ -325,11 +325,11 @@ impl Args {
 }
 
 /// Prints a mail so that it can be pasted into a mail program.
-fn print_draft(draft: &MailDraft, out: &mut CliOutput) -> Result<(), Failure> {
-    let field = if draft.is_to_several() { "Bcc" } else { "To" };
+fn print_mail(mail: &OutgoingMail, out: &mut CliOutput) -> Result<(), Failure> {
+    let field = if mail.is_to_several() { "Bcc" } else { "To" };
     let text = format!(
         "\n{field}: {}\nSubject: {}\n\n{}",
-        draft.address, draft.text.subject, draft.text.body
+        mail.address, mail.text.subject, mail.text.body
     );
     text.lines().try_for_each(|it| out.line(it))
 }

@@ -141,8 +141,8 @@ pub(crate) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> Strin
                 muster_core::text::i18n::tr!("state-copy-online-means")
             )
         }
-        NodeEvent::DraftNotStored { workspace } => {
-            format!("{}: a draft could not be stored", workspace_name(workspace))
+        NodeEvent::UnsavedTextNotStored { workspace } => {
+            format!("{}: unsaved text could not be stored", workspace_name(workspace))
         }
         NodeEvent::Warning { workspace, sentence } => {
             format!("{}: {sentence}", workspace_name(workspace))

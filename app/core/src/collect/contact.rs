@@ -1,6 +1,6 @@
 //! The state of asking one person, computed from the notes that all facilitators share.
 //!
-//! Muster sends no mail. Asking is done once the user has opened the draft, but the state is “Asked” only when they have
+//! Muster sends no mail. Asking is done once the user has opened the mail, but the state is “Asked” only when they have
 //! said that they sent it.
 
 use muster_base::{
@@ -20,7 +20,7 @@ const MAX_WORDS: usize = 500;
 pub enum ContactState {
     #[default]
     NotAsked,
-    DraftNotOpened,
+    MailNotOpened,
     NotMarkedAsSent,
     Asked,
     Reminded,
@@ -35,7 +35,7 @@ impl ContactState {
     pub fn label(self) -> &'static str {
         match self {
             Self::NotAsked => tr!("collect-not-asked"),
-            Self::DraftNotOpened => tr!("ask-state-drafted"),
+            Self::MailNotOpened => tr!("ask-state-drafted"),
             Self::NotMarkedAsSent => tr!("ask-state-opened"),
             Self::Asked => tr!("ask-state-asked"),
             Self::Reminded => tr!("ask-state-reminded"),
@@ -53,13 +53,13 @@ impl ContactState {
 
     /// Returns whether no mail is known to have been sent.
     pub fn is_unsent(self) -> bool {
-        matches!(self, Self::NotAsked | Self::DraftNotOpened | Self::NotMarkedAsSent)
+        matches!(self, Self::NotAsked | Self::MailNotOpened | Self::NotMarkedAsSent)
     }
 
     /// Returns the entry that sets this state. The states before sending have none.
     pub fn to_entry(self, at: Timestamp, words: &str) -> Option<ContactEntry> {
         let event = match self {
-            Self::NotAsked | Self::DraftNotOpened | Self::NotMarkedAsSent => return None,
+            Self::NotAsked | Self::MailNotOpened | Self::NotMarkedAsSent => return None,
             Self::Asked => ContactEvent::Sent(Letter::Request),
             Self::Reminded => ContactEvent::Sent(Letter::Reminder),
             Self::Thanked => ContactEvent::Sent(Letter::Thanks),
@@ -80,8 +80,8 @@ pub struct ContactStatus {
     pub since: Option<Timestamp>,
     /// The words of the person or their mail server; may be empty.
     pub words: String,
-    /// The draft that isn't marked as sent.
-    pub draft: Option<Letter>,
+    /// The mail that isn't marked as sent.
+    pub unsent_letter: Option<Letter>,
     /// Whether the user has opened it.
     pub is_opened: bool,
     /// The time at which the user last opened or sent a mail to the present address.
@@ -101,11 +101,11 @@ impl ContactStatus {
                 status.apply(note);
             }
         }
-        if status.state.is_unsent() && status.draft.is_some() {
+        if status.state.is_unsent() && status.unsent_letter.is_some() {
             status.state = if status.is_opened {
                 ContactState::NotMarkedAsSent
             } else {
-                ContactState::DraftNotOpened
+                ContactState::MailNotOpened
             };
         }
         status
@@ -117,10 +117,10 @@ impl ContactStatus {
             self.last_written = Some(*at);
         }
         let state = match *event {
-            ContactEvent::Drafted(letter) | ContactEvent::Opened(letter) => {
-                self.is_opened &= self.draft == Some(letter);
+            ContactEvent::Written(letter) | ContactEvent::Opened(letter) => {
+                self.is_opened &= self.unsent_letter == Some(letter);
                 self.is_opened |= *event == ContactEvent::Opened(letter);
-                self.draft = Some(letter);
+                self.unsent_letter = Some(letter);
                 return;
             }
             ContactEvent::AddressChanged if self.state == ContactState::Bounced => {
@@ -128,11 +128,11 @@ impl ContactStatus {
                 return;
             }
             ContactEvent::AddressChanged => {
-                // A draft that was never marked as sent may have had no address at all.
+                // A mail that was never marked as sent may have had no address at all.
                 if self.state.is_unsent() {
                     self.last_written = None;
                 }
-                self.draft = None;
+                self.unsent_letter = None;
                 self.is_opened = false;
                 return;
             }
@@ -141,7 +141,7 @@ impl ContactStatus {
             ContactEvent::Sent(Letter::Reminder) | ContactEvent::Away
                 if self.state.stops_mails() =>
             {
-                self.draft = None;
+                self.unsent_letter = None;
                 self.is_opened = false;
                 return;
             }
@@ -167,9 +167,9 @@ impl ContactStatus {
         self.state.is_unsent() && self.last_written.is_none()
     }
 
-    /// Returns the entry that says that the draft was sent, if there is one.
+    /// Returns the entry that says that the mail was sent, if there is one.
     pub fn mark_as_sent(&self, now: Timestamp) -> Option<ContactEntry> {
-        Some(ContactEntry::new(ContactEvent::Sent(self.draft?), now))
+        Some(ContactEntry::new(ContactEvent::Sent(self.unsent_letter?), now))
     }
 
     /// Returns the entry that restores the state before this one, if there is one.
@@ -185,7 +185,7 @@ mod tests {
     use super::*;
 
     const EVENTS: [ContactEvent; 9] = [
-        ContactEvent::Drafted(Letter::Request),
+        ContactEvent::Written(Letter::Request),
         ContactEvent::Opened(Letter::Request),
         ContactEvent::Opened(Letter::Reminder),
         ContactEvent::AddressChanged,
@@ -213,7 +213,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn drafts_alone_ask_nobody(events in vec(select(EVENTS[..4].to_vec()), 0..8)) {
+        fn unsent_mails_ask_nobody(events in vec(select(EVENTS[..4].to_vec()), 0..8)) {
             prop_assert!(status(&events).state.is_unsent());
         }
 

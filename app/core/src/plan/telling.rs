@@ -36,7 +36,7 @@ pub fn people_concerned(workspace: &Workspace, review: &Review, now: Timestamp) 
     latest_news(workspace, review, now).into_keys().collect()
 }
 
-/// Returns those [concerned](people_concerned) whose email hasn't been opened as a draft yet. An owner is listed again
+/// Returns those [concerned](people_concerned) whose email hasn't been opened yet. An owner is listed again
 /// after getting another action, or the first date for one.
 pub fn people_to_tell(
     workspace: &Workspace,

@@ -18,7 +18,7 @@ pub fn describe_step(step: &UnfinishedStep) -> Advice {
         StepKind::WipeLog => Advice::new(tr!("safety-left-erased"), write),
         StepKind::DeleteErasedFiles => Advice::new(tr!("safety-left-erased"), delete),
         StepKind::DeleteKeyCopy => Advice::new(tr!("safety-left-key"), delete),
-        StepKind::DeleteMailDrafts => Advice::new(tr!("safety-left-drafts"), delete),
+        StepKind::DeleteOutgoingMails => Advice::new(tr!("safety-left-drafts"), delete),
         StepKind::DistributeKeys => Advice::new(tr!("safety-left-new-keys"), write),
     }
 }

@@ -26,9 +26,9 @@ use super::{
     outbox::{self, OutgoingFile},
     request::{RequestText, spoken_name},
 };
-use crate::mail::{AttachedFile, draft::MailDraft};
+use crate::mail::{AttachedFile, outgoing::OutgoingMail};
 
-/// Writes a draft to a facilitator, with the user's answers in a sync file.
+/// Writes a mail to a facilitator, with the user's answers in a sync file.
 #[derive(Debug)]
 pub struct EmailAnswers {
     pub workspace: Arc<Workspace>,
@@ -57,9 +57,9 @@ impl EmailAnswers {
             name: FileKind::for_changes_of(&self.workspace).file_name(&stem),
             bytes,
         };
-        outbox::draft_files(
+        outbox::files_of_mail(
             &stem,
-            MailDraft { name, address, text, attachment: Some(file) },
+            OutgoingMail { name, address, text, attachment: Some(file) },
             Vec::new(),
         )
     }

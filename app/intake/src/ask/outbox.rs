@@ -1,4 +1,4 @@
-//! Files that ask members for their answers: a mail draft for each member, and a calendar reminder for the due day.
+//! Files that ask members for their answers: a mail for each member, and a calendar reminder for the due day.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -19,7 +19,7 @@ use muster_system::output_files::is_device_name;
 use super::request::{RequestContext, RequestText};
 use crate::{
     form::uses_form,
-    mail::{AttachedFile, draft::MailDraft},
+    mail::{AttachedFile, outgoing::OutgoingMail},
 };
 
 /// A file that is ready to be written.
@@ -29,8 +29,8 @@ pub struct OutgoingFile {
     pub bytes: Vec<u8>,
     /// The recipients; none for the calendar entry, and for a copy of an attachment.
     pub members: Vec<MemberId>,
-    /// The mail, if the file is a draft.
-    pub draft: Option<MailDraft>,
+    /// The mail, if the file is one.
+    pub mail: Option<OutgoingMail>,
 }
 
 /// Sync files, by the recipients of the email that carries each.
@@ -78,13 +78,13 @@ pub fn compose(
         } else {
             sync_files.get(&vec![member.id]).map(|it| name_sync_file(context, &name, it))
         };
-        let draft = MailDraft {
+        let mail = OutgoingMail {
             name: member.name.clone(),
             address: context.requests.address(context.review.id, member.id).to_owned(),
             text: context.write(respondent),
             attachment,
         };
-        files.extend(draft_files(&name, draft, vec![member.id]));
+        files.extend(files_of_mail(&name, mail, vec![member.id]));
     }
     if let Some(due) = context.due().filter(|it| *it >= context.today && !files.is_empty()) {
         let names: Vec<&str> = respondents.iter().map(|it| it.member.name.as_str()).collect();
@@ -98,7 +98,7 @@ pub fn compose(
             name: format!("{due}.ics"),
             bytes: reminder.to_text().into_bytes(),
             members: Vec::new(),
-            draft: None,
+            mail: None,
         });
     }
     Ok(files)
@@ -121,25 +121,25 @@ fn name_sync_file(context: RequestContext<'_>, recipient: &str, bytes: &[u8]) ->
     }
 }
 
-/// Returns the file of `draft`, and then a copy of its attachment for programs that can't send a draft.
-pub(crate) fn draft_files(
+/// Returns the file of `mail`, and then a copy of its attachment for programs that can't send that file.
+pub(crate) fn files_of_mail(
     name: &str,
-    draft: MailDraft,
+    mail: OutgoingMail,
     members: Vec<MemberId>,
 ) -> Vec<OutgoingFile> {
-    let copy = draft.attachment.clone().map(|it| OutgoingFile {
+    let copy = mail.attachment.clone().map(|it| OutgoingFile {
         name: it.name,
         bytes: it.bytes,
         members: Vec::new(),
-        draft: None,
+        mail: None,
     });
-    let mail = OutgoingFile {
+    let file = OutgoingFile {
         name: format!("{name}.eml"),
-        bytes: draft.to_text().into_bytes(),
+        bytes: mail.to_text().into_bytes(),
         members,
-        draft: Some(draft),
+        mail: Some(mail),
     };
-    [mail].into_iter().chain(copy).collect()
+    [file].into_iter().chain(copy).collect()
 }
 
 /// Composes the thanks to `members`.
@@ -206,21 +206,25 @@ fn compose_shared(
         {
             text.body.extend(["\n", postscript, "\n"]);
         }
-        files.extend(draft_files(&stem, MailDraft { name, address, text, attachment }, members));
+        files.extend(files_of_mail(
+            &stem,
+            OutgoingMail { name, address, text, attachment },
+            members,
+        ));
     }
     files
 }
 
-/// Returns a file for each of `drafts`, named after its recipient.
-pub fn mail_files(drafts: &[MailDraft]) -> Vec<OutgoingFile> {
+/// Returns a file for each of `mails`, named after its recipient.
+pub fn mail_files(mails: &[OutgoingMail]) -> Vec<OutgoingFile> {
     let mut names = BTreeSet::new();
-    let to_file = |it: &MailDraft| OutgoingFile {
+    let to_file = |it: &OutgoingMail| OutgoingFile {
         name: format!("{}.eml", unique_name(&it.name, &mut names)),
         bytes: it.to_text().into_bytes(),
         members: Vec::new(),
-        draft: Some(it.clone()),
+        mail: Some(it.clone()),
     };
-    drafts.iter().map(to_file).collect()
+    mails.iter().map(to_file).collect()
 }
 
 /// Composes a workbook for each guest.
@@ -237,7 +241,7 @@ pub fn compose_sheets(
                 name,
                 bytes: context.sheet(it)?,
                 members: vec![it.member.id],
-                draft: None,
+                mail: None,
             })
         })
         .collect()

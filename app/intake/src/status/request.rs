@@ -34,7 +34,7 @@ use crate::{
         request::{RequestContext, RequestText, spoken_name},
         shared_mail::describe_due,
     },
-    mail::draft::MailDraft,
+    mail::outgoing::OutgoingMail,
 };
 
 /// Lists the people who have open actions or due routines, except the user, by their earliest due date.
@@ -105,7 +105,7 @@ pub(crate) fn list_overdue_lines(workspace: &Workspace) -> impl Iterator<Item = 
 }
 
 /// Writes the mail for `request` in the current language.
-fn write_mail(workspace: &Workspace, request: &StatusRequest, address: &str) -> MailDraft {
+fn write_mail(workspace: &Workspace, request: &StatusRequest, address: &str) -> OutgoingMail {
     let name = labels::action_owner(workspace, &request.owner());
     let today = local_time::local_day(request.written);
     let mut paragraphs = vec![
@@ -130,7 +130,7 @@ fn write_mail(workspace: &Workspace, request: &StatusRequest, address: &str) -> 
     paragraphs.push(format!("{}\n{sender}", tr!("ask-thanks")));
     let subject = tr!("status-mail-subject", organisation = &workspace.name);
     let text = RequestText { subject, body: paragraphs.join("\n\n") + "\n" };
-    MailDraft { name, address: address.to_owned(), text, attachment: None }
+    OutgoingMail { name, address: address.to_owned(), text, attachment: None }
 }
 
 /// Returns whether `text` has the subject of a request for status, or quotes its question.
@@ -146,7 +146,7 @@ pub(crate) fn quotes_request(text: &str) -> bool {
     })
 }
 
-/// Writes a mail draft for each owner. They count as asked once the user has [sent](mark_as_sent) it.
+/// Writes a mail for each owner. They count as asked once the user has [sent](mark_as_sent) it.
 #[derive(Debug)]
 pub struct AskStatus {
     pub workspace: Arc<Workspace>,
@@ -183,9 +183,9 @@ impl UseCase for AskStatus {
             let address = book.owner_address(self.review, &request.owner());
             write_mail(&self.workspace, request, address)
         };
-        let drafts: Vec<MailDraft> =
+        let mails: Vec<OutgoingMail> =
             i18n::with_locale(self.language, || requests.iter().map(write).collect());
-        let mut files = outbox::mail_files(&drafts);
+        let mut files = outbox::mail_files(&mails);
         for (file, request) in files.iter_mut().zip(requests) {
             file.members.extend(request.sent.member);
         }

@@ -8,7 +8,7 @@ use muster_core::{
     text::{day::format_near_day, i18n::tr, labels},
 };
 
-use super::{ReportFacts, draft_notice, join_filled};
+use super::{ReportFacts, join_filled, status_notice};
 use crate::{
     ReportOptions,
     document::{Block, shorten},
@@ -36,7 +36,7 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
             ),
         ],
         notice: join_filled(
-            &[&draft_notice(facts).unwrap_or_default(), sealed, recalculation],
+            &[&status_notice(facts).unwrap_or_default(), sealed, recalculation],
             " · ",
         ),
         signature: join_filled(

@@ -14,9 +14,9 @@ use muster_core::{
 use muster_model::content::finding::FindingState;
 
 use super::{
-    ReportFacts, draft_notice, join_filled,
+    ReportFacts, join_filled,
     page::{describe_signatures, explain_missing_result},
-    review_facts, subtitle, title,
+    review_facts, status_notice, subtitle, title,
 };
 use crate::{
     options::ReportOptions,
@@ -36,14 +36,14 @@ const MAX_LINE: usize = 200;
 /// Composes the slides.
 pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> SlideDeck {
     let review = &facts.review;
-    let draft = draft_notice(facts).unwrap_or_default();
+    let notice = status_notice(facts).unwrap_or_default();
     let byline = [
         describe_signatures(facts),
         join_filled(
             &[&tr!("slides-as-of", day = labels::format_day(facts.plan.day)), &review.marking],
             " · ",
         ),
-        join_filled(&[&draft, facts.brief.as_ref().map_or("", |it| &it.recalculation)], " · "),
+        join_filled(&[&notice, facts.brief.as_ref().map_or("", |it| &it.recalculation)], " · "),
     ];
     let code = (!review.fingerprint.is_empty())
         .then(|| tr!("brief-fingerprint", code = &review.fingerprint));
@@ -78,7 +78,7 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
             .collect(),
         date: review.as_of.to_string(),
         footer: join_filled(
-            &[&draft, &review.marking, &facts.workspace, &code.unwrap_or_default()],
+            &[&notice, &review.marking, &facts.workspace, &code.unwrap_or_default()],
             " · ",
         ),
         language: i18n::current_locale().code(),

@@ -39,7 +39,7 @@ pub(super) fn template_data(
         "title": writer.text(&document.title),
         "subtitle": writer.text(&document.subtitle),
         "date": document.date.parse::<Date>().map_or((2000, 1, 1), Date::parts),
-        "draft": document.draft.as_ref().map(|it| writer.text(it)),
+        "status_notice": document.status_notice.as_ref().map(|it| writer.text(it)),
         "marking": writer.text(&document.marking),
         "page": writer.value(json!(document.page)),
         "chart": document.page.chart.as_ref().map(|it| writer.block(&Block::Chart(it.clone()))),

@@ -14,7 +14,7 @@ use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_system::local_time;
 
 use super::{
-    AnswerDraft, CurrentQuestion,
+    AnswerPageState, CurrentQuestion,
     data::{AnswerPlace, is_attached},
 };
 use crate::{
@@ -28,14 +28,14 @@ use crate::{
 
 /// The file that is being attached.
 #[derive(Debug, Default)]
-pub(crate) struct AttachmentDraft {
+pub(crate) struct AttachmentState {
     /// The current answer, which receives dropped files.
     pub(super) place: Option<AnswerPlace>,
     /// A file that is being chosen or read, and the answer that it belongs to.
     chosen_file: Option<(AnswerPlace, Task<FileContent, String>)>,
 }
 
-impl AttachmentDraft {
+impl AttachmentState {
     /// Returns whether an answer is shown that a dropped file can be attached to.
     pub(crate) fn has_answer(&self) -> bool {
         self.place.is_some()
@@ -50,7 +50,7 @@ impl AttachmentDraft {
 /// Draws the attachments, and the button that adds one.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     let respondent = question.place.guest.or_else(|| cx.workspace()?.me);
@@ -68,7 +68,7 @@ pub(super) fn ui(
         let hint = tr!("answer-attach-hint");
         if button.hint(hint).why_not(why_not.as_deref()).ui(ui).clicked() {
             let chosen = files::open_with(ui.ctx(), tr!("answer-attach"), read_file);
-            cx.drafts.attached.chosen_file = Some((question.place.clone(), chosen));
+            cx.page_state.attached.chosen_file = Some((question.place.clone(), chosen));
         }
         if cx.state.attaching > 0 {
             text::icon(ui, icon::LOADER);
@@ -79,7 +79,10 @@ pub(super) fn ui(
 }
 
 /// Returns the reason why no file can be attached, if there is one.
-fn why_not(cx: &PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) -> Option<String> {
+fn why_not(
+    cx: &PageContext<'_, AnswerPageState>,
+    question: &CurrentQuestion<'_>,
+) -> Option<String> {
     if let Some(reason) = question.read_only {
         return Some(reason.to_owned());
     }
@@ -87,13 +90,13 @@ fn why_not(cx: &PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) ->
     if question.card.answer.is_none() {
         return Some(refusal::headline(&Refusal::NoAnswerToProve));
     }
-    let is_choosing = cx.drafts.attached.chosen_file.is_some();
+    let is_choosing = cx.page_state.attached.chosen_file.is_some();
     (is_choosing || cx.state.attaching > 0).then(|| tr!("answer-attaching").to_owned())
 }
 
 fn draw_remove_button(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
     index: usize,
     piece: &Evidence,
@@ -104,7 +107,7 @@ fn draw_remove_button(
         && index < answer.evidence.len()
     {
         answer.evidence.remove(index);
-        cx.drafts.replace_input(question.place, Some(answer.clone()), question.now);
+        cx.page_state.replace_input(question.place, Some(answer.clone()), question.now);
         let AnswerPlace { review, question, guest, .. } = question.place.clone();
         let today = local_time::local_day(cx.now);
         cx.commit(&RecordAnswers::correction(review, guest, question, answer, today));
@@ -116,17 +119,17 @@ fn read_file(path: &std::path::Path) -> Result<FileContent, String> {
 }
 
 /// Attaches a dropped file to the current answer.
-pub fn attach_dropped(ctx: &Context, cx: &mut PageContext<'_, AnswerDraft>, path: PathBuf) {
-    let draft = &mut cx.drafts.attached;
-    if let (Some(place), None) = (&draft.place, &draft.chosen_file) {
+pub fn attach_dropped(ctx: &Context, cx: &mut PageContext<'_, AnswerPageState>, path: PathBuf) {
+    let state = &mut cx.page_state.attached;
+    if let (Some(place), None) = (&state.place, &state.chosen_file) {
         let reading = Task::spawn(ctx.clone(), move || Some(read_file(&path)));
-        draft.chosen_file = Some((place.clone(), reading));
+        state.chosen_file = Some((place.clone(), reading));
     }
 }
 
 /// Returns the kind of evidence that a question asks for. Attached files count as evidence of that kind.
 fn expected_kind(
-    cx: &PageContext<'_, AnswerDraft>,
+    cx: &PageContext<'_, AnswerPageState>,
     review: ReviewId,
     question: &NodeId,
 ) -> Option<String> {
@@ -136,8 +139,8 @@ fn expected_kind(
 }
 
 /// Passes a chosen file to the node once it is read. Called in every frame.
-pub(crate) fn attach_chosen_file(cx: &mut PageContext<'_, AnswerDraft>) {
-    let chosen = cx.drafts.attached.chosen_file.take_if(|(_, it)| !it.poll().is_running());
+pub(crate) fn attach_chosen_file(cx: &mut PageContext<'_, AnswerPageState>) {
+    let chosen = cx.page_state.attached.chosen_file.take_if(|(_, it)| !it.poll().is_running());
     if let Some((place, mut reading)) = chosen {
         match reading.take() {
             None => {}

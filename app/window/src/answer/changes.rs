@@ -11,7 +11,7 @@ use muster_scoring::answer::Answer;
 use muster_system::local_time;
 
 use super::{
-    AnswerDraft, CurrentQuestion, EditorField, choose,
+    AnswerPageState, CurrentQuestion, EditorField, choose,
     data::{AnswerContext, AnswerPage, ChangeRow, Changes},
     editor, ending,
 };
@@ -29,14 +29,14 @@ const END_WIDTH: f32 = 130.0;
 const ARROW_WIDTH: f32 = 32.0;
 
 /// Returns the rows if they are shown in place of one question after the other.
-pub(super) fn shown<'a>(draft: &AnswerDraft, page: &'a AnswerPage) -> Option<&'a Changes> {
-    page.changes.as_ref().filter(|_| draft.guest.is_none() && !draft.shows_list)
+pub(super) fn shown<'a>(state: &AnswerPageState, page: &'a AnswerPage) -> Option<&'a Changes> {
+    page.changes.as_ref().filter(|_| state.guest.is_none() && !state.shows_list)
 }
 
 /// Draws the page. `question` is the unfolded one.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     changes: &Changes,
     question: Option<&CurrentQuestion<'_>>,
 ) {
@@ -48,7 +48,7 @@ pub(super) fn ui(
     {
         cx.push_effect(Effect::ShowQuestion(changes.rows.first().map(|it| it.id.clone())));
     }
-    let draw_rows = |ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>| {
+    let draw_rows = |ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>| {
         layout::column(ui, theme::WIDE, |ui| {
             layout::title_with_controls(ui, &tr!("answer-changes-title", month = &month), |ui| {
                 if let Some(due) = cx.review().and_then(|it| it.due) {
@@ -73,7 +73,7 @@ pub(super) fn ui(
         });
     };
     layout::with_footer(ui, cx, draw_rows, |ui, cx| draw_footer(ui, cx, changes, &month));
-    cx.drafts.unfolded = question.map(|it| it.card.id.clone());
+    cx.page_state.unfolded = question.map(|it| it.card.id.clone());
 }
 
 fn draw_heading(ui: &mut Ui, heading: &str) {
@@ -85,7 +85,7 @@ fn draw_heading(ui: &mut Ui, heading: &str) {
     }
 }
 
-fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, row: &ChangeRow) {
+fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, row: &ChangeRow) {
     let missing = if row.is_required { tr!("answer-mark-open") } else { tr!("answer-optional") };
     let button = layout::row_button(ui, &row.title, false, |ui| {
         let share = if row.is_required { TITLE_SHARE } else { 0.5 };
@@ -113,7 +113,7 @@ fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, row: &ChangeRow)
             draw_last_answer(ui, row);
         });
     });
-    cx.drafts.has_focus_on_row |= button.has_focus();
+    cx.page_state.has_focus_on_row |= button.has_focus();
     if button.clicked() {
         button.surrender_focus();
         cx.push_effect(Effect::ShowQuestion(Some(row.id.clone())));
@@ -130,7 +130,7 @@ fn draw_last_answer(ui: &mut Ui, row: &ChangeRow) {
 
 fn draw_unfolded(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     row: &ChangeRow,
     question: &CurrentQuestion<'_>,
 ) {
@@ -144,7 +144,7 @@ fn draw_unfolded(
         ui.spacing_mut().item_spacing.y = theme::S;
         let controls = |ui: &mut Ui| {
             if Button::icon_only(icon::CHEVRON_UP, tr!("answer-changes-fold")).ui(ui).clicked() {
-                cx.drafts.is_at_end = false;
+                cx.page_state.is_at_end = false;
                 cx.push_effect(Effect::ShowQuestion(None));
             }
             draw_last_answer(ui, row);
@@ -154,20 +154,28 @@ fn draw_unfolded(
         });
         // A note belongs to an answer, so the last one becomes today's.
         if row.kept.is_some()
-            && !cx.drafts.pending.contains_key(question.place)
-            && matches!(cx.drafts.requested_field, Some(EditorField::Note | EditorField::Evidence))
+            && !cx.page_state.pending.contains_key(question.place)
+            && matches!(
+                cx.page_state.requested_field,
+                Some(EditorField::Note | EditorField::Evidence)
+            )
         {
             choose::repeat_previous_answer(question, cx);
         }
         card.previous = None;
         editor::draw_in_row(ui, cx, &CurrentQuestion { card: &card, ..*question });
     });
-    if cx.drafts.unfolded.as_ref() != Some(&row.id) {
+    if cx.page_state.unfolded.as_ref() != Some(&row.id) {
         frame.response.scroll_to_me(Some(egui::Align::Center));
     }
 }
 
-fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, changes: &Changes, month: &str) {
+fn draw_footer(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerPageState>,
+    changes: &Changes,
+    month: &str,
+) {
     ui.set_max_width(ui.available_width().min(theme::WIDE));
     let same = changes.rows.iter().filter(|it| it.is_unchanged).count();
     let different = changes.rows.iter().filter(|it| it.was.is_some()).count();
@@ -201,7 +209,7 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, changes: &Cha
 /// interviewer knows whether the guest has said so.
 pub(super) fn draw_keep_rest(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     page: &AnswerPage,
 ) {
     if page.has_answers_to_keep()
@@ -215,31 +223,31 @@ pub(super) fn draw_keep_rest(
 }
 
 /// Saves the last answer to every question that has none today. A question with unfinished input stays open.
-pub(super) fn keep_rest(cx: &mut PageContext<'_, AnswerDraft>, now: f64) {
+pub(super) fn keep_rest(cx: &mut PageContext<'_, AnswerPageState>, now: f64) {
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return };
-    let draft = &*cx.drafts;
+    let state = &*cx.page_state;
     let context =
-        AnswerContext { workspace, review, framework, guest: draft.guest, pending: &draft.pending };
-    let Some(changes) = AnswerPage::new(&context, None, &draft.flagged, None).changes else {
+        AnswerContext { workspace, review, framework, guest: state.guest, pending: &state.pending };
+    let Some(changes) = AnswerPage::new(&context, None, &state.flagged, None).changes else {
         return;
     };
     let mut kept = Vec::new();
     for row in changes.rows {
-        let Some(answer) = row.kept.filter(|_| !draft.unsaveable.contains_key(&row.id)) else {
+        let Some(answer) = row.kept.filter(|_| !state.unsaveable.contains_key(&row.id)) else {
             continue;
         };
         let place = context.place(&row.id);
         let note =
-            draft.pending_notes.get(&place).map_or_else(|| context.note(&row.id), String::as_str);
+            state.pending_notes.get(&place).map_or_else(|| context.note(&row.id), String::as_str);
         kept.push((
             place,
             if note.is_empty() { answer } else { Answer { note: note.to_owned(), ..answer } },
         ));
     }
-    let source = draft.guest.map(|it| GuestSource::suggested(it, local_time::local_day(cx.now)));
+    let source = state.guest.map(|it| GuestSource::suggested(it, local_time::local_day(cx.now)));
     let mut answers = Vec::new();
     for (place, answer) in kept {
-        cx.drafts.replace_input(&place, Some(answer.clone()), now);
+        cx.page_state.replace_input(&place, Some(answer.clone()), now);
         answers.push((place.question, Some(answer)));
     }
     if !answers.is_empty() {

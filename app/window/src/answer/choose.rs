@@ -6,7 +6,7 @@ use muster_scoring::answer::{Answer, AnswerBasis, AnswerValue};
 use muster_system::local_time;
 
 use super::{
-    AnswerDraft, CurrentQuestion, EditorField,
+    AnswerPageState, CurrentQuestion, EditorField,
     data::{AnswerFields, SaveTrigger},
     editor,
     interview::LastChange,
@@ -23,8 +23,11 @@ pub(super) enum BasisChoice {
 }
 
 /// Marks the question for later, or removes the mark.
-pub(super) fn toggle_flag(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_, AnswerDraft>) {
-    let flagged = &mut cx.drafts.flagged;
+pub(super) fn toggle_flag(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_, AnswerPageState>,
+) {
+    let flagged = &mut cx.page_state.flagged;
     if !flagged.remove(question.place) {
         flagged.insert(question.place.clone());
     }
@@ -33,7 +36,7 @@ pub(super) fn toggle_flag(question: &CurrentQuestion<'_>, cx: &mut PageContext<'
 /// Chooses the level at `index`.
 pub(super) fn choose_level(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     index: usize,
 ) {
     if let Some(level) = question.card.level(index) {
@@ -48,7 +51,7 @@ pub(super) fn choose_level(
 /// afterwards: an invalid day, or the space around the note.
 pub(super) fn save_value(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     value: AnswerValue,
 ) {
     // The note is saved by itself, so that it stays if the level is undone.
@@ -75,17 +78,17 @@ pub(super) fn save_value(
     if let Some(day) = invalid_day {
         // The day stays in its field as unsaved input, so that the user can correct it.
         let typed = AnswerFields { day, dirty: true, ..AnswerFields::new(Some(&answer)) };
-        cx.drafts.typed.insert(question.place.clone(), typed);
+        cx.page_state.typed.insert(question.place.clone(), typed);
     } else if typed_note != answer.note && typed_note.trim() == answer.note {
         // The user may be in the middle of a sentence, so a space at the end stays in the field.
         let typed = AnswerFields { note: typed_note, ..AnswerFields::new(Some(&answer)) };
-        cx.drafts.typed.insert(question.place.clone(), typed);
+        cx.page_state.typed.insert(question.place.clone(), typed);
     }
 }
 
 /// Tells the user if `old` rested on a document or a test, and `new` is only claimed. A document or
 /// test supports one level, so choosing another resets the basis.
-fn report_dropped_basis(cx: &mut PageContext<'_, AnswerDraft>, old: &Answer, new: &Answer) {
+fn report_dropped_basis(cx: &mut PageContext<'_, AnswerPageState>, old: &Answer, new: &Answer) {
     if old.basis != AnswerBasis::Claimed && new.basis == AnswerBasis::Claimed {
         let basis = labels::describe_basis(old.basis, &old.evidence);
         let headline = tr!("answer-basis-dropped", basis = basis);
@@ -98,15 +101,15 @@ fn report_dropped_basis(cx: &mut PageContext<'_, AnswerDraft>, old: &Answer, new
 /// conflict.
 fn change_answer(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     answer: Answer,
 ) {
     if !question.card.has_conflict && question.card.answer.as_ref() == Some(&answer) {
-        cx.drafts.typed.remove(question.place);
+        cx.page_state.typed.remove(question.place);
     } else {
         save_answer(cx, question.place, Some(answer), question.now);
-        if cx.drafts.is_interview() {
-            cx.drafts.interview.last_change = LastChange::Choice;
+        if cx.page_state.is_interview() {
+            cx.page_state.interview.last_change = LastChange::Choice;
         }
     }
 }
@@ -114,7 +117,7 @@ fn change_answer(
 /// Opens the field for the reason why the question doesn't apply.
 pub(super) fn choose_not_applicable(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
 ) {
     if question.card.na_why_not.is_some() {
         return;
@@ -123,15 +126,15 @@ pub(super) fn choose_not_applicable(
     if fields.reason.is_none() {
         fields.reason = Some(String::new());
         fields.mark_unsaved(SaveTrigger::FurtherInput);
-        cx.drafts.typed.insert(question.place.clone(), fields);
+        cx.page_state.typed.insert(question.place.clone(), fields);
     }
-    cx.drafts.requested_field = Some(EditorField::Reason);
+    cx.page_state.requested_field = Some(EditorField::Reason);
 }
 
 /// Sets the basis of the answer.
 pub(super) fn choose_basis(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     choice: BasisChoice,
 ) {
     let Some(stored) = &question.card.answer else { return };
@@ -151,14 +154,14 @@ pub(super) fn choose_basis(
         change_answer(question, cx, answer);
     }
     if choice == BasisChoice::Tested {
-        cx.drafts.requested_field = Some(EditorField::Day);
+        cx.page_state.requested_field = Some(EditorField::Day);
     }
 }
 
 /// Repeats the answer of the previous review.
 pub(super) fn repeat_previous_answer(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
 ) {
     let Some((_, mut answer)) = question.card.previous.clone() else { return };
     let note = editor::current_fields(cx, question).note;

@@ -11,7 +11,7 @@ use muster_scoring::answer::{AnswerBasis, AnswerValue};
 use muster_system::local_time;
 
 use super::{
-    AnswerDraft, CurrentQuestion, EditorField, attached,
+    AnswerPageState, CurrentQuestion, EditorField, attached,
     choose::{self, BasisChoice},
     data::{AnswerCard, AnswerFields, FieldProblem, QuestionKind, SaveTrigger},
     ending, keys, save_answer,
@@ -31,25 +31,25 @@ use crate::{
 /// Returns the typed fields of the current question while they are unsaved or still based on the stored answer.
 /// Otherwise returns the fields of the stored answer, which another device may have changed.
 pub(super) fn current_fields(
-    cx: &PageContext<'_, AnswerDraft>,
+    cx: &PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) -> AnswerFields {
-    let draft = &*cx.drafts;
-    let answer = draft.pending.get(question.place).unwrap_or(&question.card.answer);
+    let state = &*cx.page_state;
+    let answer = state.pending.get(question.place).unwrap_or(&question.card.answer);
     let saved = match answer {
         Some(answer) => AnswerFields::new(Some(answer)),
         None => AnswerFields::without_answer(
-            draft.pending_notes.get(question.place).unwrap_or(&question.card.note),
+            state.pending_notes.get(question.place).unwrap_or(&question.card.note),
         ),
     };
-    let typed = draft.typed.get(question.place);
+    let typed = state.typed.get(question.place);
     typed.filter(|it| it.dirty || it.based_on == saved.based_on).cloned().unwrap_or(saved)
 }
 
 /// Draws the current question. In an interview, its note and details are drawn beside it instead.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     draw_notices(ui, cx, question);
@@ -60,7 +60,7 @@ pub(super) fn ui(
 /// Draws everything below the text of a question that is unfolded in a list.
 pub(super) fn draw_in_row(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     if !layout::has_little_height(ui) {
@@ -74,7 +74,11 @@ pub(super) fn draw_in_row(
     }
 }
 
-fn draw_answer(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) {
+fn draw_answer(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerPageState>,
+    question: &CurrentQuestion<'_>,
+) {
     let shows_details = unfold_details(cx, question);
     if question.read_only.is_none() {
         draw_conflict(ui, cx, question);
@@ -97,7 +101,7 @@ fn draw_answer(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &Cu
             && question.card.chosen.is_some()
             && Button::link(tr!("answer-add-day")).icon(icon::CLOCK).ui(ui).clicked()
         {
-            cx.drafts.ask_day(question.card.id.clone());
+            cx.page_state.ask_day(question.card.id.clone());
         }
         has_left_field
     });
@@ -134,7 +138,7 @@ fn draw_routine_test(
 /// Draws the state of the review if it affects answering, and the promise before the first question.
 fn draw_notices(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     let page = question.page;
@@ -154,7 +158,7 @@ fn draw_notices(
         && let Some(promise) = &page.promise
     {
         // Members have read it when they joined. An interviewer reads it out.
-        if cx.drafts.is_interview() {
+        if cx.page_state.is_interview() {
             text::small(ui, promise);
         } else {
             layout::folded(ui, tr!("answer-who-sees"), |ui| drop(text::small(ui, promise)));
@@ -165,10 +169,10 @@ fn draw_notices(
 /// Draws basis, comment, evidence and status, as far as they are unfolded.
 pub(super) fn draw_details(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
-    let shows_details = cx.drafts.details_of.as_ref() == Some(question.place);
+    let shows_details = cx.page_state.details_of.as_ref() == Some(question.place);
     if shows_details {
         edit_fields(ui, cx, question, |ui, cx, fields| {
             ui.add_space(theme::S);
@@ -192,7 +196,7 @@ pub(super) fn draw_details(
 /// Draws the button that withdraws the words of an answer. It also works in a finished review.
 fn draw_erase_button(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     let CurrentQuestion { place, card, .. } = *question;
@@ -217,26 +221,26 @@ fn draw_erase_button(
 /// the user has left a field.
 pub(super) fn edit_fields(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
-    draw: impl FnOnce(&mut Ui, &mut PageContext<'_, AnswerDraft>, &mut AnswerFields) -> bool,
+    draw: impl FnOnce(&mut Ui, &mut PageContext<'_, AnswerPageState>, &mut AnswerFields) -> bool,
 ) {
     let mut fields = current_fields(cx, question);
     // If the review becomes read-only while the user types, the field stays enabled and keeps its text.
-    let has_draft = cx.drafts.typed.contains_key(question.place);
+    let has_input = cx.page_state.typed.contains_key(question.place);
     // An answer that can't be changed any more still has to be legible.
     if question.read_only.is_some() {
         ui.visuals_mut().disabled_alpha = 1.0;
     }
-    let is_enabled = question.read_only.is_none() || has_draft;
+    let is_enabled = question.read_only.is_none() || has_input;
     let has_left_field = ui.add_enabled_ui(is_enabled, |ui| draw(ui, cx, &mut fields)).inner;
     let changed_this_frame = fields != current_fields(cx, question);
     if changed_this_frame {
         fields.mark_unsaved(SaveTrigger::PauseSince(question.now));
-        cx.drafts.typed.insert(question.place.clone(), fields.clone());
+        cx.page_state.typed.insert(question.place.clone(), fields.clone());
     } else if question.read_only.is_none() && ui.ctx().text_edit_focused() {
-        // A field has the focus. This entry keeps it enabled if the review becomes read-only: see `has_draft`.
-        let typed = &mut cx.drafts.typed;
+        // A field has the focus. This entry keeps it enabled if the review becomes read-only: see `has_input`.
+        let typed = &mut cx.page_state.typed;
         typed.entry(question.place.clone()).or_insert_with(|| fields.clone());
     }
     if has_left_field {
@@ -245,36 +249,39 @@ pub(super) fn edit_fields(
 }
 
 /// Returns whether note, basis and evidence are shown. Once they are needed, they stay until another question is shown.
-fn unfold_details(cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) -> bool {
+fn unfold_details(
+    cx: &mut PageContext<'_, AnswerPageState>,
+    question: &CurrentQuestion<'_>,
+) -> bool {
     let fields = current_fields(cx, question);
-    let draft = &mut *cx.drafts;
+    let state = &mut *cx.page_state;
     let has_proof = question
         .card
         .answer
         .as_ref()
         .is_some_and(|it| it.basis != AnswerBasis::Claimed || !it.evidence.is_empty());
     let is_requested =
-        matches!(draft.requested_field, Some(EditorField::Evidence | EditorField::Day));
-    let needs_note = draft.requested_field == Some(EditorField::Note) || !fields.note.is_empty();
+        matches!(state.requested_field, Some(EditorField::Evidence | EditorField::Day));
+    let needs_note = state.requested_field == Some(EditorField::Note) || !fields.note.is_empty();
     let is_needed = has_proof
         || is_requested
         || (needs_note && question.place.guest.is_none())
         || !fields.evidence.is_empty()
-        || draft.flagged.contains(question.place)
+        || state.flagged.contains(question.place)
         || cx.state.attaching > 0;
     if is_needed {
-        draft.details_of = Some(question.place.clone());
+        state.details_of = Some(question.place.clone());
     }
-    draft.details_of.as_ref() == Some(question.place)
+    state.details_of.as_ref() == Some(question.place)
 }
 
 /// Shows typed text that can't be saved any more. It isn't part of the answer, but can be copied.
 fn draw_unsaved(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
-    let Some(typed) = cx.drafts.typed.get(question.place).filter(|it| it.dirty) else {
+    let Some(typed) = cx.page_state.typed.get(question.place).filter(|it| it.dirty) else {
         return;
     };
     let reason = typed.reason.as_deref().unwrap_or_default();
@@ -290,7 +297,7 @@ fn draw_unsaved(
             cx.push_effect(Effect::Copy(text, tr!("answer-unsaved-text")));
         }
         if Button::ghost(tr!("answer-unsaved-discard")).ui(ui).clicked() {
-            cx.drafts.typed.remove(question.place);
+            cx.page_state.typed.remove(question.place);
         }
     });
     ui.add_space(theme::S);
@@ -298,7 +305,7 @@ fn draw_unsaved(
 
 fn draw_question(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     let card = question.card;
@@ -331,7 +338,7 @@ fn draw_question(
     ui.spacing_mut().item_spacing.y = theme::S;
 }
 
-fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, card: &AnswerCard) {
+fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, card: &AnswerCard) {
     for line in &card.since_last_time {
         text::body(ui, line);
     }
@@ -339,7 +346,7 @@ fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, card: &Answ
         return;
     }
     if card.kind.explains_itself() {
-        let is_shown = &mut cx.drafts.shows_guidance;
+        let is_shown = &mut cx.page_state.shows_guidance;
         let mark = if *is_shown { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
         *is_shown ^= Button::link(tr!("answer-how-to-tell")).icon(mark).ui(ui).clicked();
         if !*is_shown {
@@ -352,7 +359,7 @@ fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, card: &Answ
 /// Says that the question has conflicting answers, and leads to them.
 fn draw_conflict(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     if !question.card.has_conflict {
@@ -370,7 +377,7 @@ fn draw_conflict(
 /// Draws the levels, or the field of an open question. Returns whether a field lost the focus.
 fn draw_answer_field(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) -> bool {
@@ -428,10 +435,10 @@ fn draw_answer_field(
 /// saved during a pause in typing.
 fn draw_kept_number(
     ui: &mut Ui,
-    cx: &PageContext<'_, AnswerDraft>,
+    cx: &PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
-    let problem = cx.drafts.unsaveable.get(&question.card.id);
+    let problem = cx.page_state.unsaveable.get(&question.card.id);
     let saved = question.card.answer.as_ref().map(|it| &it.value);
     if let Some(FieldProblem::NotANumber | FieldProblem::NotAPercent) = problem
         && let Some(AnswerValue::Number(number)) = saved
@@ -447,19 +454,19 @@ fn draw_kept_number(
 /// the answer. Shift+Tab reaches those buttons.
 pub(super) fn draw_field(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     field: EditorField,
     draw: impl FnOnce(&mut Ui) -> Response,
 ) -> bool {
-    if cx.drafts.requested_field == Some(field) {
+    if cx.page_state.requested_field == Some(field) {
         form::focus_next_field(ui);
-        cx.drafts.requested_field = None;
+        cx.page_state.requested_field = None;
     }
     let has_left = draw(ui).lost_focus();
     let is_tab = |it: &Event| matches!(it, Event::Key { key: Key::Tab, pressed: true, modifiers, .. } if !modifiers.any());
     let is_answer = matches!(field, EditorField::Text | EditorField::Reason);
     if has_left && is_answer && ui.input(|it| it.events.iter().any(is_tab)) {
-        cx.drafts.requested_field = Some(EditorField::Note);
+        cx.page_state.requested_field = Some(EditorField::Note);
     }
     has_left
 }
@@ -467,7 +474,7 @@ pub(super) fn draw_field(
 /// Draws the button that repeats the answer of the previous review, if there was one.
 fn draw_previous_answer(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) {
@@ -488,7 +495,7 @@ fn draw_previous_answer(
 /// Draws the field for the reason why the question doesn't apply. Returns whether it lost the focus.
 fn draw_reason(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) -> bool {
@@ -512,7 +519,7 @@ fn draw_reason(
         && question.read_only.is_none()
         && Button::ghost(tr!("answer-applies")).icon(icon::UNDO_2).ui(ui).clicked()
     {
-        cx.drafts.clear_unsaved_not_applicable(question.place);
+        cx.page_state.clear_unsaved_not_applicable(question.place);
         *fields = current_fields(cx, question);
     }
     has_left_field
@@ -521,7 +528,7 @@ fn draw_reason(
 /// Draws the basis of the answer, with the day of the test. Returns whether the field for the day lost the focus.
 fn draw_basis(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) -> bool {
@@ -553,9 +560,9 @@ fn draw_basis(
         let is_tested = current == BasisChoice::Tested;
         if !is_tested && !fields.day.trim().is_empty() {
             // An unsaved day stays in its field until the question is left, so that it can be corrected.
-            cx.drafts.asks_day_of = Some(question.card.id.clone());
+            cx.page_state.asks_day_of = Some(question.card.id.clone());
         }
-        let is_asked = cx.drafts.asks_day_of.as_ref() == Some(&question.card.id);
+        let is_asked = cx.page_state.asks_day_of.as_ref() == Some(&question.card.id);
         if is_asked || is_tested {
             let label = if is_asked { tr!("answer-last-done") } else { tr!("answer-tested-on") };
             text::small(ui, label);
@@ -575,7 +582,7 @@ fn draw_basis(
 /// without a reason.
 fn draw_text_fields(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) -> bool {
@@ -595,7 +602,7 @@ fn draw_text_fields(
     let lacks_reason = fields.reason.as_ref().is_some_and(|it| it.trim().is_empty());
     let is_escape = ui.input(|it| it.key_pressed(Key::Escape));
     if has_left_field && lacks_reason && is_escape && question.read_only.is_none() {
-        cx.drafts.requested_field = Some(EditorField::Reason);
+        cx.page_state.requested_field = Some(EditorField::Reason);
     }
     has_left_field
 }
@@ -614,7 +621,7 @@ const MIN_WIDTH_WITH_KEYS: f32 = 620.0;
 /// Draws the buttons that lead to other questions, and those for answers other than a level.
 pub(super) fn draw_footer(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     let card = question.card;
@@ -642,7 +649,7 @@ pub(super) fn draw_footer(
 /// Draws the buttons for answers other than a level, and the one for a `note`.
 fn draw_other_answers(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
     note: Button<'_>,
 ) {
@@ -675,12 +682,16 @@ fn draw_other_answers(
     }
     let note = note.key(question.shortcut("C"));
     if !is_interview && note.why_not(question.read_only).ui(ui).clicked() {
-        cx.drafts.requested_field = Some(EditorField::Note);
+        cx.page_state.requested_field = Some(EditorField::Note);
     }
 }
 
-fn draw_next(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) {
-    let next = question.page.next(&question.card.id, cx.drafts.opened_unanswered.as_ref());
+fn draw_next(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerPageState>,
+    question: &CurrentQuestion<'_>,
+) {
+    let next = question.page.next(&question.card.id, cx.page_state.opened_unanswered.as_ref());
     let is_last = next.is_none() && question.read_only.is_none();
     let label = if is_last { ending::last_step_label(cx) } else { tr!("answer-next") };
     let is_text = matches!(question.card.kind, QuestionKind::Text);
@@ -691,7 +702,7 @@ fn draw_next(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &Curr
     };
     if Button::primary(label).key(&key).ui(ui).clicked() {
         match find_problem(cx, question).and_then(field_to_correct) {
-            Some(field) => cx.drafts.requested_field = Some(field),
+            Some(field) => cx.page_state.requested_field = Some(field),
             None => keys::next_unanswered(question, cx),
         }
     }
@@ -699,17 +710,17 @@ fn draw_next(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &Curr
 
 /// Returns the reason why the input for the current question can't be saved, if there is one.
 fn find_problem(
-    cx: &PageContext<'_, AnswerDraft>,
+    cx: &PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) -> Option<FieldProblem> {
-    let typed = cx.drafts.typed.get(question.place)?;
+    let typed = cx.page_state.typed.get(question.place)?;
     typed.checked(cx.framework()?, question.card, local_time::local_day(cx.now)).err()
 }
 
 /// Draws whether the answer is saved, and the buttons that mark and withdraw it.
 fn draw_status(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
     fields: &AnswerFields,
 ) {
@@ -724,7 +735,7 @@ fn draw_status(
         if question.read_only.is_some() {
             return;
         }
-        let is_flagged = cx.drafts.flagged.contains(question.place);
+        let is_flagged = cx.page_state.flagged.contains(question.place);
         let label = if is_flagged { tr!("answer-marked") } else { tr!("answer-mark") };
         let flag = Button::ghost(label)
             .icon(icon::FLAG)

@@ -22,7 +22,7 @@ use muster_sync::node::state::{SyncedWorkspace, delivery::DeliveryStage};
 use muster_system::local_time;
 
 use super::{
-    AnswerDraft,
+    AnswerPageState,
     data::{AnswerContext, AnswerPage},
 };
 use crate::{
@@ -51,21 +51,32 @@ pub(super) fn comes_first(context: &AnswerContext<'_>) -> bool {
 }
 
 /// Returns whether the user has entered something in the review shown that only Send passes on.
-pub fn has_unsent_input(cx: &PageContext<'_, AnswerDraft>) -> bool {
+pub fn has_unsent_input(cx: &PageContext<'_, AnswerPageState>) -> bool {
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return false };
-    let context =
-        AnswerContext { workspace, review, framework, guest: None, pending: &cx.drafts.pending };
-    let is_typing = cx.drafts.typed.iter().any(|(place, it)| it.dirty && context.contains(place));
+    let context = AnswerContext {
+        workspace,
+        review,
+        framework,
+        guest: None,
+        pending: &cx.page_state.pending,
+    };
+    let is_typing =
+        cx.page_state.typed.iter().any(|(place, it)| it.dirty && context.contains(place));
     context.refusal().is_none()
         && (context.has_drafts() || is_typing && workspace.keeps_drafts(review))
 }
 
 /// Returns whether the user has answered all their questions, or has sent them before.
-pub fn is_ready_to_send(cx: &PageContext<'_, AnswerDraft>) -> bool {
+pub fn is_ready_to_send(cx: &PageContext<'_, AnswerPageState>) -> bool {
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return false };
-    let context =
-        AnswerContext { workspace, review, framework, guest: None, pending: &cx.drafts.pending };
-    let page = AnswerPage::new(&context, None, &cx.drafts.flagged, None);
+    let context = AnswerContext {
+        workspace,
+        review,
+        framework,
+        guest: None,
+        pending: &cx.page_state.pending,
+    };
+    let page = AnswerPage::new(&context, None, &cx.page_state.flagged, None);
     page.progress.is_complete()
         || page.is_submitted
         || page.has_unsent_changes
@@ -73,15 +84,15 @@ pub fn is_ready_to_send(cx: &PageContext<'_, AnswerDraft>) -> bool {
 }
 
 /// Shows Answer, and does there what its last button does.
-pub fn send(cx: &mut PageContext<'_, AnswerDraft>) {
-    cx.drafts.is_send_requested = true;
+pub fn send(cx: &mut PageContext<'_, AnswerPageState>) {
+    cx.page_state.is_send_requested = true;
     cx.push_effect(Effect::Go(Screen::Answer));
 }
 
 /// Returns the label of the button that follows the last answer.
-pub(super) fn last_step_label(cx: &PageContext<'_, AnswerDraft>) -> &'static str {
+pub(super) fn last_step_label(cx: &PageContext<'_, AnswerPageState>) -> &'static str {
     match cx.workspace().map(UserPart::of) {
-        _ if cx.drafts.guest.is_some() => tr!("answer-finish-interview"),
+        _ if cx.page_state.guest.is_some() => tr!("answer-finish-interview"),
         Some(UserPart::Alone) => tr!("agree-to-result"),
         Some(UserPart::Leads) => tr!("answer-finish"),
         Some(UserPart::TakesPart) | None => tr!("answer-send"),
@@ -89,27 +100,27 @@ pub(super) fn last_step_label(cx: &PageContext<'_, AnswerDraft>) -> &'static str
 }
 
 /// Ends answering if nothing is missing. Otherwise shows what is.
-pub(super) fn finish(cx: &mut PageContext<'_, AnswerDraft>, now: f64) {
+pub(super) fn finish(cx: &mut PageContext<'_, AnswerPageState>, now: f64) {
     // No text is saved while a file is being attached.
-    cx.drafts.is_send_requested = cx.state.attaching > 0;
-    if cx.drafts.is_send_requested {
+    cx.page_state.is_send_requested = cx.state.attaching > 0;
+    if cx.page_state.is_send_requested {
         return;
     }
     // All typed text is saved first, so that a submission includes it.
     super::save_typed(cx, now, |_, _| true);
-    if cx.drafts.guest.is_none() {
+    if cx.page_state.guest.is_none() {
         super::changes::keep_rest(cx, now);
     }
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else {
         return;
     };
     // The last answer may have been given in this frame, after the page model was computed.
-    let draft = &*cx.drafts;
+    let state = &*cx.page_state;
     let context =
-        AnswerContext { workspace, review, framework, guest: draft.guest, pending: &draft.pending };
-    let page = AnswerPage::new(&context, None, &draft.flagged, None);
-    let can_save_all = draft.find_unsaveable(&context, local_time::local_day(cx.now)).is_empty();
-    let is_untouched_interview = draft.guest.is_some() && page.progress.answered == 0;
+        AnswerContext { workspace, review, framework, guest: state.guest, pending: &state.pending };
+    let page = AnswerPage::new(&context, None, &state.flagged, None);
+    let can_save_all = state.find_unsaveable(&context, local_time::local_day(cx.now)).is_empty();
+    let is_untouched_interview = state.guest.is_some() && page.progress.answered == 0;
     if page.why_not.is_some()
         || (can_save_all
             && (page.progress.unanswered() == 0
@@ -122,19 +133,19 @@ pub(super) fn finish(cx: &mut PageContext<'_, AnswerDraft>, now: f64) {
     }
 }
 
-fn show(cx: &mut PageContext<'_, AnswerDraft>) {
-    cx.drafts.is_at_end = true;
+fn show(cx: &mut PageContext<'_, AnswerPageState>) {
+    cx.page_state.is_at_end = true;
     cx.push_effect(Effect::ShowQuestion(None));
 }
 
 /// Returns the submission that is still to be made. A person alone makes none.
-fn submission(cx: &PageContext<'_, AnswerDraft>, page: &AnswerPage) -> Option<SubmitAnswers> {
+fn submission(cx: &PageContext<'_, AnswerPageState>, page: &AnswerPage) -> Option<SubmitAnswers> {
     let is_needed = !page.is_submitted && UserPart::of(cx.workspace()?) != UserPart::Alone;
-    is_needed.then_some(SubmitAnswers { review: cx.review()?.id, guest: cx.drafts.guest })
+    is_needed.then_some(SubmitAnswers { review: cx.review()?.id, guest: cx.page_state.guest })
 }
 
 /// Submits the answers where others wait for them, and goes to the next step.
-fn go_on(cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
+fn go_on(cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
     if let Some(submit) = submission(cx, page) {
         if cx.prepare(&submit).is_ok() {
@@ -157,8 +168,8 @@ fn go_on(cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
 }
 
 /// Draws the ending.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
-    if page.lines.is_empty() && !cx.drafts.is_at_end {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
+    if page.lines.is_empty() && !cx.page_state.is_at_end {
         layout::empty(ui, icon::LIST_CHECKS, tr!("answer-no-question"), None);
         return;
     }
@@ -169,7 +180,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
         form::begin(ui, "ending");
         let is_respondent =
             cx.workspace().is_some_and(|it| UserPart::of(it) == UserPart::TakesPart);
-        if let Some(question) = cx.drafts.unsaveable.keys().next().cloned() {
+        if let Some(question) = cx.page_state.unsaveable.keys().next().cloned() {
             draw_unsaveable(ui, cx, question);
         } else if cx.state.saving > 0 {
             feedback::waiting(ui, tr!("answer-standing-saving"));
@@ -185,7 +196,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
 }
 
 /// Draws the verification words, and the way to another invitation after a refusal.
-fn draw_request(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
+fn draw_request(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>) {
     let Some(synced) = cx.synced_workspace() else { return };
     text::optional(ui, text::body, &delivery::describe_words(synced).unwrap_or_default());
     let is_refused = synced.sync.joining.as_ref().is_some_and(|it| it.refusal.is_some());
@@ -197,7 +208,7 @@ fn draw_request(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
 /// Draws the state of a request to join whose invitation has no questions.
 pub(super) fn draw_joining(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     note: &delivery::DeliveryNote,
 ) {
     let indent = layout::centring_indent(ui, WIDTH);
@@ -230,34 +241,34 @@ fn draw_message(ui: &mut Ui, headline: &str, sentence: &str) {
     ui.add_space(theme::M);
 }
 
-fn show_answers(cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
-    if super::changes::shown(cx.drafts, page).is_some() {
+fn show_answers(cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
+    if super::changes::shown(cx.page_state, page).is_some() {
         return return_to(cx, None);
     }
-    cx.drafts.shows_list = true;
+    cx.page_state.shows_list = true;
     return_to(cx, page.questions().first().copied());
 }
 
-fn return_to(cx: &mut PageContext<'_, AnswerDraft>, question: Option<&NodeId>) {
-    cx.drafts.is_at_end = false;
+fn return_to(cx: &mut PageContext<'_, AnswerPageState>, question: Option<&NodeId>) {
+    cx.page_state.is_at_end = false;
     cx.push_effect(Effect::ShowQuestion(question.cloned()));
 }
 
 /// Names input that can't be saved yet, such as “not applicable” without a reason.
-fn draw_unsaveable(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, first: NodeId) {
+fn draw_unsaveable(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, first: NodeId) {
     let Some(framework) = cx.framework() else { return };
-    let questions = cx.drafts.unsaveable.keys().filter_map(|it| framework.node(it));
+    let questions = cx.page_state.unsaveable.keys().filter_map(|it| framework.node(it));
     let names: Vec<&str> = questions.map(|it| framework.short_title(it)).collect();
     let sentence = tr!("answer-sum-unsaveable-means", names = labels::join_names(&names));
     draw_message(ui, &tr!("answer-sum-unsaveable", n = names.len()), &sentence);
     if Button::primary(tr!("answer-show-unsaveable")).ui(ui).clicked() {
-        cx.drafts.is_at_end = false;
+        cx.page_state.is_at_end = false;
         cx.push_effect(Effect::ShowQuestion(Some(first)));
     }
 }
 
 /// Draws the choice between the unanswered questions and going on without them.
-fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
+fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
     let n = page.progress.unanswered();
     if n == 0 || page.has_unsent_changes {
         if has_unsent_input(cx)
@@ -294,13 +305,13 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
     });
 }
 
-fn show_missing(cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
-    cx.drafts.filter = None;
+fn show_missing(cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
+    cx.page_state.filter = None;
     return_to(cx, page.first_missing());
 }
 
 /// Draws where the user's answers are, with the button that emails them if that helps.
-fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
+fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let note = delivery::describe_delivery(synced, review, cx.state.background, cx.now);
     let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
@@ -365,7 +376,7 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
 /// Draws the link to the user's open actions, once the review is finished.
 fn draw_own_actions(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     workspace: &Workspace,
     review: &Review,
 ) {

@@ -6,7 +6,7 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 
-use super::{AnswerDraft, data::AnswerPage, ending};
+use super::{AnswerPageState, data::AnswerPage, ending};
 use crate::{
     command::Effect,
     page::{PageContext, menus},
@@ -18,7 +18,11 @@ use crate::{
 const MIN_WIDTH_WITH_DETAILS: f32 = 700.0;
 
 /// Draws the header. Without `page` there is nothing to answer.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: Option<&AnswerPage>) {
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerPageState>,
+    page: Option<&AnswerPage>,
+) {
     let margin = Margin::symmetric(24, if layout::has_little_height(ui) { 4 } else { 12 });
     let panel = Panel::top("answer head").show_separator_line(false).resizable(false);
     let head = panel.frame(Frame::new().inner_margin(margin)).show(ui, |ui| {
@@ -35,7 +39,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: Optio
             if let Some(page) = page {
                 layout::at_right(ui, |ui| {
                     draw_buttons(ui, cx, page);
-                    if cx.drafts.is_interview() {
+                    if cx.page_state.is_interview() {
                         draw_close(ui, cx, page);
                     }
                 });
@@ -48,9 +52,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: Optio
     }
 }
 
-fn draw_title(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
+fn draw_title(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>) {
     let Some(workspace) = cx.workspace() else { return };
-    if let Some(guest) = cx.drafts.guest {
+    if let Some(guest) = cx.page_state.guest {
         let labels::PersonLabel { name, seniority, .. } = labels::member_label(workspace, guest);
         people::avatar(ui, people::PersonBadge { name: &name, seniority }, 24.0);
         text::strong(ui, &tr!("answer-for-guest", name = &name))
@@ -64,18 +68,22 @@ fn draw_title(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
     }
 }
 
-fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
-    if cx.drafts.is_at_end && cx.state.question.is_none() {
+fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
+    if cx.page_state.is_at_end && cx.state.question.is_none() {
         return;
     }
     let is_wide = ui.ctx().content_rect().width() >= theme::NARROW;
     if is_wide {
         let n = page.progress.answered;
         let of = page.progress.total;
-        let count = if !cx.drafts.is_interview() {
+        let count = if !cx.page_state.is_interview() {
             tr!("answer-count", n = n, of = of)
         } else if cx.state.saving > 0
-            || cx.drafts.typed.iter().any(|(place, it)| it.dirty && place.guest == cx.drafts.guest)
+            || cx
+                .page_state
+                .typed
+                .iter()
+                .any(|(place, it)| it.dirty && place.guest == cx.page_state.guest)
         {
             tr!("notes-count-unsaved", n = n, of = of)
         } else {
@@ -83,19 +91,19 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
         };
         text::small_line(ui, &count);
     }
-    let draft = &mut *cx.drafts;
+    let state = &mut *cx.page_state;
     let name = tr!("answer-list");
     let list = if is_wide { Button::secondary(name) } else { Button::icon_only(icon::LIST, name) };
-    let key = if draft.is_interview() { "" } else { "F" };
-    draft.shows_list ^= list.selected(draft.shows_list).key(key).ui(ui).clicked();
-    let may_stop = draft.shows_list
+    let key = if state.is_interview() { "" } else { "F" };
+    state.shows_list ^= list.selected(state.shows_list).key(key).ui(ui).clicked();
+    let may_stop = state.shows_list
         || page.has_unsent_changes
-        || (!draft.is_interview() && (page.progress.is_complete() || page.is_submitted));
-    let label = if draft.guest.is_some() {
+        || (!state.is_interview() && (page.progress.is_complete() || page.is_submitted));
+    let label = if state.guest.is_some() {
         tr!("answer-end-interview")
     } else if ending::has_unsent_input(cx) {
         tr!("answer-send-short")
-    } else if cx.state.has_sidebar(cx.node_state) && !cx.drafts.shows_list {
+    } else if cx.state.has_sidebar(cx.node_state) && !cx.page_state.shows_list {
         return;
     } else {
         tr!("answer-done")
@@ -106,9 +114,9 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
 }
 
 /// Draws the way out of an interview. One with unanswered questions is left unfinished, to be continued.
-fn draw_close(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
+fn draw_close(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
     if Button::secondary(tr!("shell-close")).ui(ui).clicked() {
-        if page.progress.is_complete() && page.why_not.is_none() && !cx.drafts.is_at_end {
+        if page.progress.is_complete() && page.why_not.is_none() && !cx.page_state.is_at_end {
             ending::finish(cx, ui.input(|it| it.time));
         } else {
             cx.push_effect(Effect::Go(Screen::Collect));

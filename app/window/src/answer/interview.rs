@@ -11,7 +11,7 @@ use muster_model::rights::Permission;
 use muster_scoring::framework::Node;
 
 use super::{
-    AnswerDraft, CurrentQuestion, EditorField, WIDTH,
+    AnswerPageState, CurrentQuestion, EditorField, WIDTH,
     data::QuestionKind,
     editor,
     keys::{self, KeyAction},
@@ -37,7 +37,7 @@ const MIN_WIDTH_WITH_COLUMNS: f32 = 860.0;
 
 /// State of one interview.
 #[derive(Debug, Default)]
-pub(super) struct InterviewDraft {
+pub(super) struct InterviewState {
     /// Whether other people's answers are unfolded. They aren't at first, because the guest may see the screen.
     shows_others: bool,
     /// Whether the last frame had a click, which takes the focus from the note.
@@ -60,34 +60,34 @@ pub(super) enum LastChange {
 /// Keeps the focus in the note, and performs the keys with Ctrl.
 pub(super) fn handle_input(
     ctx: &Context,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
-    let draft = &mut *cx.drafts;
+    let state = &mut *cx.page_state;
     let kind = &question.card.kind;
-    draft.interview.has_level_zero = kind.level_of_digit(0).is_some();
-    draft.awaits_focus |=
-        draft.last_shown.replace(question.place.clone()).as_ref() != Some(question.place);
+    state.interview.has_level_zero = kind.level_of_digit(0).is_some();
+    state.awaits_focus |=
+        state.last_shown.replace(question.place.clone()).as_ref() != Some(question.place);
     if cx.state.overlay != Overlay::None || dialog::is_any_open(ctx) {
         return;
     }
     let is_in_field = ctx.text_edit_focused();
     let has_focus = ctx.memory(|it| it.focused().is_some());
     let was_clicked =
-        std::mem::replace(&mut draft.interview.was_clicked, ctx.input(|it| it.pointer.any_click()));
+        std::mem::replace(&mut state.interview.was_clicked, ctx.input(|it| it.pointer.any_click()));
     // The space bar still presses a button that was reached with Tab.
     let is_typing = ctx.input(|it| {
         it.events.iter().any(keys::edits_text) && !(has_focus && it.key_pressed(Key::Space))
     });
     if is_typing || ctx.input(|it| it.events.contains(&Event::Cut)) {
-        draft.interview.last_change = LastChange::Text;
+        state.interview.last_change = LastChange::Text;
     }
-    let is_new = std::mem::take(&mut draft.awaits_focus);
+    let is_new = std::mem::take(&mut state.awaits_focus);
     if question.read_only.is_none()
         && (is_new || (was_clicked && !has_focus) || (is_typing && !is_in_field))
     {
         let asks_for_words = is_new && *kind == QuestionKind::Text;
-        draft.requested_field.get_or_insert(if asks_for_words {
+        state.requested_field.get_or_insert(if asks_for_words {
             EditorField::Text
         } else {
             EditorField::Note
@@ -95,7 +95,7 @@ pub(super) fn handle_input(
     }
     match ctx.input(|it| it.events.iter().find_map(|it| action_of_key(it, kind))) {
         // In a field, Ctrl+Enter presses the primary button.
-        Some(KeyAction::NextUnanswered) if is_in_field || draft.requested_field.is_some() => {}
+        Some(KeyAction::NextUnanswered) if is_in_field || state.requested_field.is_some() => {}
         Some(action) => {
             ctx.input_mut(drop_printed_text);
             keys::perform_action(action, question, cx);
@@ -106,11 +106,11 @@ pub(super) fn handle_input(
 }
 
 /// Takes Ctrl+Z from the focused field if nothing was typed since the last choice.
-fn undo_choice(ctx: &Context, cx: &mut PageContext<'_, AnswerDraft>) {
-    if cx.drafts.interview.last_change == LastChange::Choice
+fn undo_choice(ctx: &Context, cx: &mut PageContext<'_, AnswerPageState>) {
+    if cx.page_state.interview.last_change == LastChange::Choice
         && ctx.input_mut(|it| !it.modifiers.shift && it.consume_key(Modifiers::COMMAND, Key::Z))
     {
-        cx.drafts.interview.last_change = LastChange::Text;
+        cx.page_state.interview.last_change = LastChange::Text;
         cx.push_effect(Effect::Run(WindowCommand::Undo));
     }
 }
@@ -146,11 +146,11 @@ pub(super) fn describe_keys(kind: &QuestionKind) -> String {
 /// Draws both columns and the footer. Each column scrolls by itself, so the note stays in sight.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     let indent = ((ui.available_width() - MAX_WIDTH) / 2.0).max(0.0).floor();
-    let draw_columns = |ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>| {
+    let draw_columns = |ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>| {
         let all = ui.available_rect_before_wrap().shrink2(egui::vec2(indent, 0.0));
         let (first, second) = if all.width() < MIN_WIDTH_WITH_COLUMNS {
             all.split_top_bottom_at_fraction(QUESTION_SHARE)
@@ -176,7 +176,11 @@ pub(super) fn ui(
     });
 }
 
-fn draw_aside(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) {
+fn draw_aside(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerPageState>,
+    question: &CurrentQuestion<'_>,
+) {
     let Some(shown) = cx.shown() else { return };
     let Some(node) = shown.framework.node(&question.card.id) else { return };
     draw_note(ui, cx, question);
@@ -206,15 +210,19 @@ fn draw_aside(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &Cur
         if node.scale.is_some() {
             draw_check_button(ui, cx, question);
         }
-        let is_folded = cx.drafts.details_of.as_ref() != Some(question.place);
+        let is_folded = cx.page_state.details_of.as_ref() != Some(question.place);
         if is_folded && Button::link(tr!("notes-more")).icon(icon::CHEVRON_RIGHT).ui(ui).clicked() {
-            cx.drafts.requested_field = Some(EditorField::Evidence);
+            cx.page_state.requested_field = Some(EditorField::Evidence);
         }
     }
     editor::draw_details(ui, cx, question);
 }
 
-fn draw_note(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) {
+fn draw_note(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerPageState>,
+    question: &CurrentQuestion<'_>,
+) {
     let name = tr!("notes-note");
     let heading = ui.horizontal(|ui| {
         let heading = text::strong(ui, name);
@@ -236,12 +244,12 @@ fn draw_note(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &Curr
 
 fn draw_others(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     shown: ShownReview<'_>,
     question: &Node,
 ) {
-    let Some(guest) = cx.drafts.guest else { return };
-    let is_shown = &mut cx.drafts.interview.shows_others;
+    let Some(guest) = cx.page_state.guest else { return };
+    let is_shown = &mut cx.page_state.interview.shows_others;
     ui.add_space(theme::S);
     ui.horizontal(|ui| {
         text::strong(ui, tr!("notes-others"));
@@ -288,7 +296,7 @@ fn draw_beside_level(
 
 fn draw_check_button(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
 ) {
     let why_not = cx.why_not(Permission::WriteFindings(question.place.review));

@@ -4,7 +4,7 @@ use egui::{Context, Event, Key, Modifiers};
 use muster_scoring::answer::AnswerValue;
 
 use super::{
-    AnswerDraft, CurrentQuestion, EditorField,
+    AnswerPageState, CurrentQuestion, EditorField,
     choose::{self, BasisChoice},
     data::{QuestionKind, SaveTrigger},
     ending,
@@ -44,16 +44,16 @@ pub(super) enum KeyAction {
 pub(super) fn focus_answer_field(
     ctx: &Context,
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
 ) {
-    let draft = &mut *cx.drafts;
-    let is_stepping = std::mem::take(&mut draft.is_stepping);
-    if draft.last_shown.as_ref() != Some(question.place) {
-        draft.last_shown = Some(question.place.clone());
-        draft.awaits_focus = !is_stepping;
+    let own_state = &mut *cx.page_state;
+    let is_stepping = std::mem::take(&mut own_state.is_stepping);
+    if own_state.last_shown.as_ref() != Some(question.place) {
+        own_state.last_shown = Some(question.place.clone());
+        own_state.awaits_focus = !is_stepping;
     }
     if !question.card.kind.takes_typed_answer() || question.read_only.is_some() {
-        draft.awaits_focus = false;
+        own_state.awaits_focus = false;
         return;
     }
     // The request waits: a dialog that has opened the question still blocks the page in the next frame.
@@ -62,8 +62,8 @@ pub(super) fn focus_answer_field(
     }
     let is_editing =
         ctx.memory(|it| it.focused().is_none()) && ctx.input(|it| it.events.iter().any(edits_text));
-    if std::mem::take(&mut draft.awaits_focus) || is_editing {
-        draft.requested_field = Some(EditorField::Text);
+    if std::mem::take(&mut own_state.awaits_focus) || is_editing {
+        own_state.requested_field = Some(EditorField::Text);
     }
 }
 
@@ -173,17 +173,17 @@ const LETTERS: [(Key, KeyAction); 10] = [
 pub(super) fn perform_action(
     action: KeyAction,
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
 ) {
     match action {
         KeyAction::Step(steps) => {
-            cx.drafts.is_stepping = true;
+            cx.page_state.is_stepping = true;
             go_to_question(cx, question.page.step(&question.card.id, steps));
         }
         KeyAction::NextUnanswered => next_unanswered(question, cx),
         KeyAction::Flag => choose::toggle_flag(question, cx),
         KeyAction::ToggleList => {
-            cx.drafts.shows_list ^= true;
+            cx.page_state.shows_list ^= true;
         }
         KeyAction::Level(_)
         | KeyAction::DontKnow
@@ -196,13 +196,13 @@ pub(super) fn perform_action(
         KeyAction::DontKnow => choose::save_value(question, cx, AnswerValue::DontKnow),
         KeyAction::NotApplicable => choose::choose_not_applicable(question, cx),
         KeyAction::Basis(choice) => choose::choose_basis(question, cx, choice),
-        KeyAction::FocusField(field) => cx.drafts.requested_field = Some(field),
+        KeyAction::FocusField(field) => cx.page_state.requested_field = Some(field),
         KeyAction::RepeatPrevious => choose::repeat_previous_answer(question, cx),
     }
 }
 
 pub(super) fn go_to_question(
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     question: Option<muster_base::ids::NodeId>,
 ) {
     if question.is_some() {
@@ -213,19 +213,19 @@ pub(super) fn go_to_question(
 /// Goes to the next question, or to the ending after the last one.
 pub(super) fn next_unanswered(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
 ) {
     // Ctrl+Enter leaves the focus in its field, so the text isn't saved yet.
     super::save_typed(cx, question.now, |it, fields| {
         it == question.place && fields.save_trigger != SaveTrigger::FurtherInput
     });
-    if let Some(changes) = super::changes::shown(cx.drafts, question.page) {
+    if let Some(changes) = super::changes::shown(cx.page_state, question.page) {
         // Only the button sends the answers that are kept from last time.
         let next = changes.rows.iter().skip_while(|it| it.id != question.card.id).nth(1);
-        cx.drafts.is_at_end = false;
+        cx.page_state.is_at_end = false;
         return cx.push_effect(Effect::ShowQuestion(next.map(|it| it.id.clone())));
     }
-    match question.page.next(&question.card.id, cx.drafts.opened_unanswered.as_ref()) {
+    match question.page.next(&question.card.id, cx.page_state.opened_unanswered.as_ref()) {
         Some(next) => go_to_question(cx, Some(next.clone())),
         None => ending::finish(cx, question.now),
     }

@@ -6,7 +6,7 @@ use muster_core::text::i18n::tr;
 use muster_scoring::framework::Framework;
 
 use super::{
-    AnswerDraft,
+    AnswerPageState,
     data::{AnswerFilter, AnswerLine, AnswerPage, AnswerRow, AnswerStatus},
 };
 use crate::{
@@ -34,14 +34,14 @@ pub(super) fn has_room(ui: &Ui) -> bool {
 /// Draws the list. Returns whether a question was chosen.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, AnswerDraft>,
+    cx: &mut PageContext<'_, AnswerPageState>,
     page: &AnswerPage,
     current: &NodeId,
 ) -> bool {
     let labels = AnswerFilter::ALL.map(AnswerFilter::label);
     let chosen = AnswerFilter::ALL.iter().position(|it| *it == page.filter);
     if let Some(index) = picker::segmented(ui, tr!("answer-which"), &labels, chosen) {
-        cx.drafts.filter = AnswerFilter::ALL.get(index).copied();
+        cx.page_state.filter = AnswerFilter::ALL.get(index).copied();
     }
     ui.spacing_mut().item_spacing.y = 0.0;
     if page.lines.is_empty() {
@@ -61,7 +61,7 @@ pub(super) fn ui(
         });
         filter::open_first_match(ui, cx, first);
         if first.is_some() {
-            cx.drafts.focus_answer();
+            cx.page_state.focus_answer();
         }
     }
     if lines.is_empty() {
@@ -71,7 +71,7 @@ pub(super) fn ui(
     let index =
         lines.iter().position(|it| matches!(it, AnswerLine::Question(row) if row.id == *current));
     let mut is_chosen = is_entered;
-    let mut scroll = std::mem::take(&mut cx.drafts.scroll);
+    let mut scroll = std::mem::take(&mut cx.page_state.scroll);
     let rows = QuestionRows {
         height: ROW_HEIGHT,
         count: lines.len(),
@@ -84,7 +84,7 @@ pub(super) fn ui(
                     draw_dimension(ui, title, *answered, *total);
                 }
                 AnswerLine::Question(row) => {
-                    let is_unsaveable = cx.drafts.unsaveable.contains_key(&row.id);
+                    let is_unsaveable = cx.page_state.unsaveable.contains_key(&row.id);
                     if draw_question(ui, row, (row.id == *current).into(), is_unsaveable.into()) {
                         cx.push_effect(Effect::ShowQuestion(Some(row.id.clone())));
                         is_chosen = true;
@@ -93,7 +93,7 @@ pub(super) fn ui(
             }
         }
     });
-    cx.drafts.scroll = scroll;
+    cx.page_state.scroll = scroll;
     is_chosen
 }
 

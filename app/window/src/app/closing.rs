@@ -5,7 +5,7 @@ use egui::{Context, Id, Ui, ViewportCommand};
 use muster_core::{collect::delivery, navigation::screen::Screen, text::i18n::tr};
 
 use crate::{
-    answer::{self, AnswerDraft},
+    answer::{self, AnswerPageState},
     command::Effect,
     page::PageContext,
     widgets::{
@@ -56,7 +56,7 @@ impl CloseGuard {
     }
 
     /// Draws the question while it is open. Called after everything else is drawn.
-    pub(super) fn ui(&mut self, ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
+    pub(super) fn ui(&mut self, ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>) {
         self.has_unsent_answers = cx.read_only().is_none() && answer::has_unsent_input(cx);
         self.has_unsaved_text = dialog::take_unsaved_mark(ui.ctx());
         if !self.is_asking {
@@ -84,7 +84,7 @@ impl CloseGuard {
 }
 
 /// Offers to go back to `n` replies, and returns whether the question is still open.
-fn offer_replies(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, n: usize) -> bool {
+fn offer_replies(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, n: usize) -> bool {
     let title = tr!("reply-unrecorded", n = n);
     let result = dialog::show(ui, &title, 460.0, |ui| {
         dialog::head(ui, &title, tr!("reply-unrecorded-means"));
@@ -104,7 +104,7 @@ fn offer_replies(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, n: usize) -
 
 /// Offers to send the user's answers, and returns whether the question is still open. After Send the window stays, because
 /// the answers may need an email.
-fn offer_send(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) -> bool {
+fn offer_send(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>) -> bool {
     let Some(shown) = cx.shown() else { return false };
     let status = delivery::describe_drafts(shown.workspace, shown.review);
     let result = dialog::show(ui, &status.headline, 460.0, |ui| {

@@ -116,7 +116,7 @@ impl App {
     /// Runs `command`. Undo reverts unsaved input first; otherwise Undo and Redo wait until pending changes are saved.
     fn run(&mut self, ctx: &egui::Context, command: WindowCommand, now: f64) {
         let is_on_answer = self.state.screen == Screen::Answer;
-        if is_on_answer && command == WindowCommand::Undo && self.drafts.answer.undo_unsaved() {
+        if is_on_answer && command == WindowCommand::Undo && self.page_state.answer.undo_unsaved() {
             return;
         }
         let is_postponed = if command == WindowCommand::Undo {
@@ -140,8 +140,8 @@ impl App {
         }
         match command {
             WindowCommand::Go(screen) => {
-                if screen == self.state.screen && self.drafts.intake.replies.covers(screen) {
-                    self.drafts.intake.replies.close();
+                if screen == self.state.screen && self.page_state.intake.replies.covers(screen) {
+                    self.page_state.intake.replies.close();
                 }
                 self.state.go(screen);
             }
@@ -154,7 +154,7 @@ impl App {
             {
                 self.state.overlay = Overlay::None;
                 if self.state.screen == Screen::Answer {
-                    self.drafts.answer.show_list();
+                    self.page_state.answer.show_list();
                 }
                 ctx.memory_mut(|it| it.request_focus(filter::id()));
             }
@@ -196,7 +196,7 @@ impl App {
     /// Lets the page ask for the file of an earlier review in the next frame.
     fn request_import(&mut self, ctx: &egui::Context) {
         self.state.overlay = Overlay::None;
-        self.drafts.intake.answer_table.is_requested = true;
+        self.page_state.intake.answer_table.is_requested = true;
         ctx.request_repaint();
     }
 
@@ -217,7 +217,7 @@ impl App {
             && synced.sync.mode != NetworkMode::Off
         {
             let workspace = synced.workspace.id;
-            self.drafts.exchange =
+            self.page_state.exchange =
                 self.call(SyncUntilIdle { workspace, timeout_ms: SYNC_TIMEOUT_MS });
         }
     }
@@ -225,7 +225,7 @@ impl App {
     fn verify(&mut self) {
         self.state.overlay = Overlay::None;
         if let Some(workspace) = self.state.workspace {
-            self.drafts.verification = self.call(Verify { workspace });
+            self.page_state.verification = self.call(Verify { workspace });
         }
     }
 

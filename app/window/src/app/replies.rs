@@ -96,7 +96,7 @@ impl App {
         for failure in failures {
             self.show_failure(&failure, now);
         }
-        self.restore_read_drafts(now);
+        self.restore_read_texts(now);
         self.report_exchange(now);
         self.report_verification(now);
     }
@@ -129,7 +129,7 @@ impl App {
         };
         match result {
             Ok(Committed { recovery_code: Some(text), .. }) => {
-                self.drafts.recovery_code = Task::Done(Ok(NewRecoveryCode { workspace, text }));
+                self.page_state.recovery_code = Task::Done(Ok(NewRecoveryCode { workspace, text }));
             }
             Ok(_) => {}
             Err(failure) => {
@@ -144,7 +144,7 @@ impl App {
     }
 
     fn report_exchange(&mut self, now: f64) {
-        match self.drafts.exchange.take() {
+        match self.page_state.exchange.take() {
             None => {}
             Some(Err(failure)) => self.show_failure(&failure, now),
             Some(Ok(summary)) => {
@@ -166,7 +166,7 @@ impl App {
     }
 
     fn report_verification(&mut self, now: f64) {
-        match self.drafts.verification.take() {
+        match self.page_state.verification.take() {
             None => {}
             Some(Err(failure)) => self.show_failure(&failure, now),
             Some(Ok(report)) => {

@@ -40,7 +40,7 @@ impl App {
         origin: impl FnOnce(Option<UndoStep>) -> ChangeOrigin,
     ) {
         for written in step.edits.iter().filter_map(written_answers) {
-            self.drafts.answer.note_written(step.workspace, written, now);
+            self.page_state.answer.note_written(step.workspace, written, now);
         }
         let workspace = self.node_state.workspaces.get(&step.workspace);
         let inverse = workspace.and_then(|it| self.state.undo.inverse(&it.workspace, &step.edits));

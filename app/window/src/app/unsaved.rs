@@ -1,4 +1,4 @@
-//! Stores text that is typed and not saved yet as a draft of its workspace, so that it survives closing the window or a
+//! Stores text that is typed and not saved yet, for each workspace, so that it survives closing the window or a
 //! crash.
 
 use std::{collections::BTreeMap, thread, time::Duration};
@@ -7,17 +7,17 @@ use muster_base::ids::WorkspaceId;
 
 use super::App;
 use crate::{
-    answer, bridge::requests::ReadDraft, result::editor, setup::settings,
+    answer, bridge::requests::ReadUnsavedText, result::editor, setup::settings,
     shell::unsaved::UnsavedText, state::toasts::ToastKind, task::Task,
 };
 
-/// Stored drafts of each workspace that was opened.
-pub(super) type SavedDrafts = BTreeMap<WorkspaceId, SavedDraft>;
+/// The unsaved text of each workspace that was opened.
+pub(super) type StoredTexts = BTreeMap<WorkspaceId, StoredText>;
 
 #[derive(Debug)]
 #[expect(clippy::large_enum_variant, reason = "there is one for each workspace")]
-pub(super) enum SavedDraft {
-    /// The node reads the draft. If that fails, the draft is never replaced.
+pub(super) enum StoredText {
+    /// The node reads the text. If that fails, the text is never replaced.
     Reading(Task<Vec<u8>>),
     Stored(UnsavedText),
 }
@@ -26,27 +26,27 @@ pub(super) enum SavedDraft {
 pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 impl App {
-    /// Requests the draft of the workspace shown, once for each workspace.
-    pub(super) fn request_draft(&mut self) {
+    /// Requests the unsaved text of the workspace shown, once for each workspace.
+    pub(super) fn request_unsaved_text(&mut self) {
         if let Some(workspace) = self.state.workspace
             && self.state.read_only.is_none()
-            && !self.saved_drafts.contains_key(&workspace)
+            && !self.stored_texts.contains_key(&workspace)
         {
-            let reading = self.call(ReadDraft { workspace });
-            self.saved_drafts.insert(workspace, SavedDraft::Reading(reading));
+            let reading = self.call(ReadUnsavedText { workspace });
+            self.stored_texts.insert(workspace, StoredText::Reading(reading));
         }
     }
 
     /// Restores text that was typed in an earlier session.
-    pub(super) fn restore_read_drafts(&mut self, now: f64) {
-        for (workspace, draft) in &mut self.saved_drafts {
-            let SavedDraft::Reading(task) = draft else { continue };
+    pub(super) fn restore_read_texts(&mut self, now: f64) {
+        for (workspace, text) in &mut self.stored_texts {
+            let StoredText::Reading(task) = text else { continue };
             match task.take() {
                 None => {}
                 Some(Ok(bytes)) => {
                     let unsaved = UnsavedText::read(&bytes);
-                    self.drafts.restore(*workspace, unsaved.clone());
-                    *draft = SavedDraft::Stored(unsaved);
+                    self.page_state.restore(*workspace, unsaved.clone());
+                    *text = StoredText::Stored(unsaved);
                 }
                 Some(Err(failure)) => {
                     self.state.toasts.show_in(*workspace, ToastKind::Error, &failure, now);
@@ -57,31 +57,31 @@ impl App {
 
     /// Restores text that was typed for a change that was refused.
     pub(super) fn restore_refused(&mut self) {
-        for (workspace, draft) in &self.saved_drafts {
-            if let SavedDraft::Stored(unsaved) = draft {
-                self.drafts.restore(*workspace, unsaved.clone());
+        for (workspace, text) in &self.stored_texts {
+            if let StoredText::Stored(unsaved) = text {
+                self.page_state.restore(*workspace, unsaved.clone());
             }
         }
     }
 
-    /// Stores the current unsaved text as drafts. Does nothing while a change is being saved: if the node refuses the
-    /// change, its text is restored from the earlier draft.
-    pub(super) fn store_drafts(&mut self) {
+    /// Stores the current unsaved text. Does nothing while a change is being saved: if the node refuses the
+    /// change, its text is restored from the earlier copy.
+    pub(super) fn store_unsaved_texts(&mut self) {
         if self.state.saving > 0 || self.state.read_only.is_some() {
             return;
         }
-        for (id, draft) in &mut self.saved_drafts {
+        for (id, text) in &mut self.stored_texts {
             let synced = self.node_state.workspaces.get(id);
-            let (Some(synced), SavedDraft::Stored(stored)) = (synced, draft) else { continue };
-            let current = self.drafts.unsaved(&synced.workspace);
+            let (Some(synced), StoredText::Stored(stored)) = (synced, text) else { continue };
+            let current = self.page_state.unsaved(&synced.workspace);
             if current != *stored {
-                self.bridge.store_draft(*id, current.bytes());
+                self.bridge.store_unsaved_text(*id, current.bytes());
                 *stored = current;
             }
         }
     }
 
-    /// Saves all input that is valid, waits until it is on disk, and stores unfinished input as drafts.
+    /// Saves all input that is valid, waits until it is on disk, and stores unfinished input as unsaved text.
     pub(super) fn save_before_closing(&mut self, ctx: &egui::Context) {
         let mut cx = self.page_context();
         answer::save_and_leave(&mut cx.for_answer());
@@ -105,7 +105,7 @@ impl App {
         // The page Answer normally confirms sent answers in a later frame. There is none, so they are confirmed here.
         let after_last_frame = f64::INFINITY;
         let saving = self.state.saving;
-        self.drafts.answer.confirm_saved(&self.node_state, saving, after_last_frame);
-        self.store_drafts();
+        self.page_state.answer.confirm_saved(&self.node_state, saving, after_last_frame);
+        self.store_unsaved_texts();
     }
 }

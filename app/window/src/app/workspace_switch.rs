@@ -1,4 +1,4 @@
-//! Keeps the state of each workspace apart: drafts with their tasks, and messages.
+//! Keeps the state of each workspace apart: page states with their tasks, and messages.
 //!
 //! **Invariant:** the window holds the state of the workspace shown. That of the others is set aside until they are
 //! shown again.
@@ -8,14 +8,14 @@ use std::collections::BTreeMap;
 use muster_base::ids::WorkspaceId;
 
 use super::App;
-use crate::{page::SharedDrafts, shell::drafts::PageDrafts};
+use crate::{page::SharedState, shell::page_states::ShellState};
 
 /// State of the workspaces that were shown earlier.
 #[derive(Debug, Default)]
 pub(super) struct WorkspaceSwitch {
     /// The workspace whose state the window holds.
     shown: Option<WorkspaceId>,
-    hidden: BTreeMap<WorkspaceId, (PageDrafts, SharedDrafts)>,
+    hidden: BTreeMap<WorkspaceId, (ShellState, SharedState)>,
 }
 
 impl App {
@@ -34,10 +34,10 @@ impl App {
             // Input made without a workspace, such as an opened reply, is meant for the first one.
             return;
         }
-        let (mut drafts, mut shared) = earlier.unwrap_or_default();
-        self.drafts.swap_workspace(&mut drafts);
+        let (mut page_state, mut shared) = earlier.unwrap_or_default();
+        self.page_state.swap_workspace(&mut page_state);
         self.shared.swap_workspace(&mut shared);
-        switch.hidden.extend(previous.map(|it| (it, (drafts, shared))));
+        switch.hidden.extend(previous.map(|it| (it, (page_state, shared))));
         switch.hidden.retain(|id, _| self.node_state.workspaces.contains_key(id));
     }
 }

@@ -70,7 +70,7 @@ requests! {
     RemoveWorkspace { workspace: WorkspaceId } = remove_workspace -> ();
     Unlock { workspace: WorkspaceId, passphrase: Passphrase } = unlock -> ();
     Verify { workspace: WorkspaceId } = verify -> VerifyReport;
-    ReadDraft { workspace: WorkspaceId } = read_draft -> Vec<u8>;
+    ReadUnsavedText { workspace: WorkspaceId } = read_unsaved_text -> Vec<u8>;
 
     History { workspace: WorkspaceId, review: ReviewId, question: NodeId }
         = own_history -> QuestionHistory;

@@ -16,7 +16,7 @@ use muster_model::{
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::format::request_book::{AskedMember, RequestSettings};
 
-use super::{CollectDialog, Drafts, add, questions::LeaveOutForm};
+use super::{CollectDialog, PageState, add, questions::LeaveOutForm};
 use crate::{
     bridge::requests::RecordRequests,
     collect::{
@@ -143,16 +143,16 @@ impl Offer {
 }
 
 /// Carries out `action`, or opens its dialog.
-pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: CollectAction) {
+pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, PageState>, action: CollectAction) {
     let Some(workspace) = cx.workspace() else { return };
     match action {
-        CollectAction::AddPeople => cx.drafts.page.add.open(),
-        CollectAction::LeaveOut => cx.drafts.page.leave_out = Some(LeaveOutForm::default()),
+        CollectAction::AddPeople => cx.page_state.page.add.open(),
+        CollectAction::LeaveOut => cx.page_state.page.leave_out = Some(LeaveOutForm::default()),
         CollectAction::AddAgain(guest) => {
             let name = labels::member_name(workspace, guest);
             cx.commit(&AddGuest { name, dimensions: Vec::new() });
         }
-        CollectAction::EndCollecting => cx.drafts.page.dialog = CollectDialog::End,
+        CollectAction::EndCollecting => cx.page_state.page.dialog = CollectDialog::End,
         CollectAction::EditReview => cx.route(Route::EditReview),
         CollectAction::Go(screen) => {
             cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(screen)]);
@@ -186,25 +186,27 @@ pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
             cx.route(Route::Rename(workspace.id, RenameTarget::Member(member), name));
         }
         CollectAction::SaveFileFor(member) => cx.route(Route::SaveBundleFor(Some(member))),
-        CollectAction::Unfold(member) => cx.drafts.person.unfold(member),
+        CollectAction::Unfold(member) => cx.page_state.person.unfold(member),
         CollectAction::Fold(member) => {
-            cx.drafts.person.unfolded.remove(&member);
+            cx.page_state.person.unfolded.remove(&member);
         }
         CollectAction::Member(MemberAction::InviteBack(guest)) if workspace.is_guest(guest) => {
             invite::invite_guest(cx, guest);
         }
-        CollectAction::Member(action) => cx.drafts.member_dialog = Some(MemberDialog::new(action)),
+        CollectAction::Member(action) => {
+            cx.page_state.member_dialog = Some(MemberDialog::new(action));
+        }
     }
     ctx.request_repaint();
 }
 
-pub(crate) fn end_collecting(cx: &mut PageContext<'_, Drafts>) {
-    cx.drafts.page.dialog = CollectDialog::End;
+pub(crate) fn end_collecting(cx: &mut PageContext<'_, PageState>) {
+    cx.page_state.page.dialog = CollectDialog::End;
     cx.push_effect(Effect::Go(Screen::Collect));
 }
 
 /// Asks `member` for their open questions, in the way in which they answer.
-pub(crate) fn ask_member(ctx: &Context, cx: &mut PageContext<'_, Drafts>, member: MemberId) {
+pub(crate) fn ask_member(ctx: &Context, cx: &mut PageContext<'_, PageState>, member: MemberId) {
     let route = cx.synced_workspace().and_then(|it| it.sync.contact_log.route(member));
     let action = if route == Some(AnswerRoute::Interview) {
         CollectAction::Answer(Some(member))
@@ -215,7 +217,7 @@ pub(crate) fn ask_member(ctx: &Context, cx: &mut PageContext<'_, Drafts>, member
 }
 
 /// Stores the address of a member, or the way in which they answer, for later requests.
-pub(super) fn record_contact(cx: &mut PageContext<'_, Drafts>, asked: AskedMember) {
+pub(super) fn record_contact(cx: &mut PageContext<'_, PageState>, asked: AskedMember) {
     if let Some(review) = cx.review() {
         record_contacts(cx, review.id, vec![asked]);
     }
@@ -223,7 +225,7 @@ pub(super) fn record_contact(cx: &mut PageContext<'_, Drafts>, asked: AskedMembe
 
 /// Stores changes to the requests of `review`.
 pub(crate) fn record_contacts(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     review: ReviewId,
     asked: Vec<AskedMember>,
 ) {
@@ -236,6 +238,6 @@ pub(crate) fn record_contacts(
             asked,
             settings: RequestSettings::default(),
         });
-        cx.drafts.page.requests.saving.push(task);
+        cx.page_state.page.requests.saving.push(task);
     }
 }

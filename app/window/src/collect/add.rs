@@ -31,7 +31,7 @@ use muster_sync::node::state::SyncedWorkspace;
 
 use self::{row::AreaChoices, rows::ListView};
 use super::{
-    Drafts,
+    PageState,
     data::{GUEST_ROUTES, route_label},
     invite::{
         self,
@@ -60,7 +60,7 @@ const MAX_NAMED: usize = 3;
 
 /// The dialog, while it is open.
 #[derive(Debug, Default)]
-pub(super) struct AddDraft {
+pub(super) struct AddState {
     form: Option<AddForm>,
 }
 
@@ -77,7 +77,7 @@ struct AddForm {
 }
 
 impl AddForm {
-    fn own_share(&self, cx: &PageContext<'_, Drafts>, known: &KnownPeople) -> OwnShare {
+    fn own_share(&self, cx: &PageContext<'_, PageState>, known: &KnownPeople) -> OwnShare {
         let interview = Some(AnswerRoute::Interview);
         // Invited people have no assignment until they join, so the user needs one beside them.
         let may_only_interview = self.list.uses_route(known, interview);
@@ -93,7 +93,7 @@ impl AddForm {
 
     fn share_out(
         &self,
-        cx: &PageContext<'_, Drafts>,
+        cx: &PageContext<'_, PageState>,
         workspace: &Workspace,
         known: &KnownPeople,
     ) -> (Vec<Contact>, Shares) {
@@ -129,7 +129,7 @@ struct Additions {
     doubts: Vec<Doubt>,
 }
 
-impl AddDraft {
+impl AddState {
     pub(super) fn open(&mut self) {
         self.form = Some(AddForm {
             list: rows::PeopleList::new(),
@@ -144,20 +144,20 @@ impl AddDraft {
     }
 }
 
-pub(crate) fn open(cx: &mut PageContext<'_, Drafts>) {
-    cx.drafts.page.add.open();
+pub(crate) fn open(cx: &mut PageContext<'_, PageState>) {
+    cx.page_state.page.add.open();
 }
 
 /// Draws the dialog while it is open. It keeps its input, hidden, until the invitations are made.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    if cx.drafts.invite.is_open() {
-        if cx.drafts.page.add.form.is_some() {
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    if cx.page_state.invite.is_open() {
+        if cx.page_state.page.add.form.is_some() {
             dialog::mark_unsaved_text(ui);
         }
         return;
     }
     let Some(synced) = cx.synced_workspace() else { return };
-    let Some(mut form) = cx.drafts.page.add.form.take() else { return };
+    let Some(mut form) = cx.page_state.page.add.form.take() else { return };
     // The areas and times are those that hold once the people are added.
     let review = cx.review().map(|it| synced.workspace.as_team_review(it));
     let shown = cx.shown().zip(review.as_ref()).map(|(it, review)| ShownReview { review, ..it });
@@ -169,7 +169,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         Some(if is_confirmed? { additions } else { None })
     });
     match result {
-        DialogResult::Open => cx.drafts.page.add.form = Some(form),
+        DialogResult::Open => cx.page_state.page.add.form = Some(form),
         DialogResult::Dismissed | DialogResult::With(None) => {}
         DialogResult::With(Some(additions)) if additions.invitations.is_empty() => {
             let renames = names::confirm(cx);
@@ -177,7 +177,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
         DialogResult::With(Some(additions)) => {
             save_own_address(cx, &form);
-            cx.drafts.page.add.form = Some(form);
+            cx.page_state.page.add.form = Some(form);
             begin_inviting(cx, additions);
         }
     }
@@ -186,7 +186,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 /// Draws the dialog's content. Returns the button that was pressed, and the changes if they are valid.
 fn draw_form(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     form: &mut AddForm,
     choices: Option<&AreaChoices<'_>>,
@@ -196,7 +196,7 @@ fn draw_form(
         name: cx.shared.names.own_name().to_owned(),
         address: form.own_address.clone().unwrap_or_default(),
     };
-    let known = KnownPeople::new(synced, cx.drafts.page.requests.book.as_deref(), user);
+    let known = KnownPeople::new(synced, cx.page_state.page.requests.book.as_deref(), user);
     // Without a running review there is nothing to ask, so people can only be invited.
     let has_routes = cx.review().is_some_and(|it| workspace.may(Permission::Ask(it.id)).is_ok());
     form.list.is_collecting = cx.review().is_none_or(|it| it.state == ReviewState::Open);
@@ -242,7 +242,7 @@ fn draw_form(
 /// Draws the user's share, the choices for all rows, and the user's own details. Returns the reason if a name is missing.
 fn draw_below_rows(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     form: &mut AddForm,
     view: ListView<'_>,
@@ -271,7 +271,7 @@ fn draw_below_rows(
 
 /// Divides the new people into invitees and guests. The error is the reason why they can't be added.
 fn prepare_additions(
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     workspace: &Workspace,
     form: &AddForm,
     known: &KnownPeople,
@@ -309,20 +309,20 @@ fn check_contacts(known: &KnownPeople, people: &[Contact]) -> Result<(), String>
 }
 
 /// Makes the invitations. The guests are saved with them, so that cancelling adds no one.
-fn begin_inviting(cx: &mut PageContext<'_, Drafts>, additions: Additions) {
+fn begin_inviting(cx: &mut PageContext<'_, PageState>, additions: Additions) {
     let renames = names::confirm(cx);
     match cx.prepare(&renames).and_then(|it| Ok(it.then(cx.prepare(&additions.guests)?))) {
         Ok(changeset) => {
             invite::begin(cx, additions.invitations);
-            cx.drafts.invite.undo =
+            cx.page_state.invite.undo =
                 cx.state.workspace.map(|it| UndoStep::for_people(it, changeset.edits()));
-            cx.drafts.invite.with = changeset;
+            cx.page_state.invite.with = changeset;
         }
         Err(reason) => cx.show_failure(Advice::new(reason, "")),
     }
 }
 
-fn save_own_address(cx: &mut PageContext<'_, Drafts>, form: &AddForm) {
+fn save_own_address(cx: &mut PageContext<'_, PageState>, form: &AddForm) {
     if let Some((typed, data_dir)) = form.own_address.as_ref().zip(cx.state.data_dir.as_ref())
         && let Err(failure) = ProfileText::Email.write(data_dir, typed)
     {
@@ -392,7 +392,7 @@ fn offer_other(ui: &mut Ui, list: &mut rows::PeopleList, known: &KnownPeople, ar
 
 /// Adds the recipient of an invitation as a guest who answers by `route`, and revokes the invitation.
 pub(super) fn replace_invitation(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     id: InviteId,
     route: AnswerRoute,
 ) {

@@ -1,7 +1,7 @@
 //! The one dialog for asking: requests, reminders, thanks, requests for the status of actions, and the user's own
 //! answers. `replies` reads what comes back.
 //!
-//! The user opens each draft in a mail program, and says when they are sent. After an edit, the drafts are written again
+//! The user opens each mail in a mail program, and says when they are sent. After an edit, the mails are written again
 //! before the next one is opened.
 
 pub mod data;
@@ -23,7 +23,7 @@ use muster_model::rights::Permission;
 use muster_sync::format::request_book::RequestBook;
 use muster_system::local_time;
 
-use super::Drafts;
+use super::PageState;
 use crate::{bridge::requests::ReadRequestBook, files, page::PageContext, task::Task};
 use data::{AskRow, MailPart, RequestMedium};
 
@@ -31,7 +31,7 @@ pub use replies::{choose_reply, open_reply, receive_pasted, receive_replies};
 
 /// State of asking, and of reading replies.
 #[derive(Debug, Default)]
-pub struct AskDraft {
+pub struct AskState {
     /// The request for which the dialog opens once `book` and `folder` are there.
     wanted: Option<(RequestMedium, Vec<MemberId>)>,
     /// The action whose owner is asked first.
@@ -50,7 +50,7 @@ struct AskDialog {
     rows: Vec<AskRow>,
     /// A sentence about the owners who get no mail; may be empty.
     left_out: String,
-    /// The row whose draft was opened last.
+    /// The row whose mail was opened last.
     current: usize,
     /// The words with which requests begin, once the user edits them.
     opening: Option<String>,
@@ -62,14 +62,14 @@ struct AskDialog {
     wanted: Option<(usize, MailPart)>,
     /// Mail programs that were started, each with its row and the time of the window, in seconds.
     launches: Vec<(usize, f64, Task<(), String>)>,
-    /// Reason why the last draft didn't open.
+    /// Reason why the last mail didn't open.
     failure: Option<&'static str>,
 }
 
 /// Opens the dialog. A request for answers goes to those of `members` who still have to answer.
 pub fn begin(
     ctx: &egui::Context,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     medium: RequestMedium,
     members: Vec<MemberId>,
 ) {
@@ -80,52 +80,52 @@ pub fn begin(
         return cx.show_warning(&reason, "");
     }
     if medium == RequestMedium::Sheets {
-        cx.drafts.ask.folder =
+        cx.page_state.ask.folder =
             files::open_folder_with(ctx, tr!("ask-folder"), |it| Ok(it.to_owned()));
     }
-    cx.drafts.ask.book = cx.call(ReadRequestBook { workspace });
-    cx.drafts.ask.wanted = Some((medium, members));
+    cx.page_state.ask.book = cx.call(ReadRequestBook { workspace });
+    cx.page_state.ask.wanted = Some((medium, members));
 }
 
 /// Opens the dialog for the owners of actions, with the owner of `first` at the top.
 pub fn begin_status(
     ctx: &egui::Context,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     first: Option<ActionId>,
 ) {
-    cx.drafts.ask.first = first;
+    cx.page_state.ask.first = first;
     begin(ctx, cx, RequestMedium::Status, Vec::new());
 }
 
 /// Draws the dialog, whatever page is shown.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     super::finish_saving_requests(cx);
     replies::advance(ui.ctx(), cx);
-    let draft = &mut cx.drafts.ask;
-    if !draft.book.poll().is_running()
-        && !draft.folder.poll().is_running()
-        && let Some((medium, members)) = draft.wanted.take()
+    let state = &mut cx.page_state.ask;
+    if !state.book.poll().is_running()
+        && !state.folder.poll().is_running()
+        && let Some((medium, members)) = state.wanted.take()
     {
-        match (draft.book.take(), draft.folder.poll().error().cloned()) {
+        match (state.book.take(), state.folder.poll().error().cloned()) {
             (Some(Err(failure)), _) => cx.show_failure(failure),
             (_, Some(sentence)) if medium == RequestMedium::Sheets => {
                 cx.show_failure(Advice::new(sentence, ""));
             }
             (Some(Ok(book)), _) => {
-                cx.drafts.ask.dialog = AskDialog::open(cx, medium, &members, book);
+                cx.page_state.ask.dialog = AskDialog::open(cx, medium, &members, book);
             }
             (None, _) => {}
         }
     }
-    if let Some(dialog) = cx.drafts.ask.dialog.take() {
-        cx.drafts.ask.dialog = dialog.ui(ui, cx);
+    if let Some(dialog) = cx.page_state.ask.dialog.take() {
+        cx.page_state.ask.dialog = dialog.ui(ui, cx);
     }
 }
 
 impl AskDialog {
     /// Creates the dialog, and begins to write the files unless the user has to enter something first.
     fn open(
-        cx: &mut PageContext<'_, Drafts>,
+        cx: &mut PageContext<'_, PageState>,
         medium: RequestMedium,
         members: &[MemberId],
         book: Arc<RequestBook>,
@@ -133,7 +133,7 @@ impl AskDialog {
         let workspace = cx.workspace()?;
         let review = cx.review()?;
         let is_sheets = medium == RequestMedium::Sheets;
-        if is_sheets && cx.drafts.ask.folder.value().is_none() {
+        if is_sheets && cx.page_state.ask.folder.value().is_none() {
             return None;
         }
         let mut rows = match medium {
@@ -156,7 +156,7 @@ impl AskDialog {
         }
         // In a long list, the empty fields would be out of sight.
         rows.sort_by_key(|it| !it.address.is_empty());
-        let first = cx.drafts.ask.first;
+        let first = cx.page_state.ask.first;
         rows.sort_by_key(|row| {
             row.owner.iter().flat_map(|it| &it.actions).all(|it| Some(it.id) != first)
         });
@@ -189,7 +189,7 @@ impl AskDialog {
         Some(dialog)
     }
 
-    fn edit_opening(&mut self, cx: &PageContext<'_, Drafts>) {
+    fn edit_opening(&mut self, cx: &PageContext<'_, PageState>) {
         let default = || cx.shown().map(|it| default_opening(it.workspace, it.review));
         self.opening = self.book.opening().map(str::to_owned).or_else(default);
     }

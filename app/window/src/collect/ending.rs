@@ -18,7 +18,7 @@ use muster_model::{
 use muster_sync::node::command::Committed;
 
 use super::{
-    Drafts,
+    PageState,
     data::{self, CollectPage, Stage},
 };
 use crate::{
@@ -44,9 +44,9 @@ pub enum CollectDialog {
 }
 
 /// Draws the confirmation that is open, if one is.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPage) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &CollectPage) {
     let Some(review) = cx.review() else { return };
-    cx.drafts.page.dialog = match std::mem::take(&mut cx.drafts.page.dialog) {
+    cx.page_state.page.dialog = match std::mem::take(&mut cx.page_state.page.dialog) {
         CollectDialog::Closed => CollectDialog::Closed,
         CollectDialog::End => draw_end_dialog(ui, cx, page, review),
         CollectDialog::Ending(task) => leave_when_written(cx, task),
@@ -55,7 +55,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPa
 
 fn draw_end_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     page: &CollectPage,
     review: &Review,
 ) -> CollectDialog {
@@ -102,7 +102,7 @@ fn draw_end_dialog(
 /// Says so if everyone is done. Returns warnings about those whom the cautions of the reveal don't know of.
 fn draw_participation(
     ui: &mut Ui,
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     page: &CollectPage,
     review: &Review,
 ) -> Vec<Advice> {
@@ -137,7 +137,7 @@ fn draw_participation(
 }
 
 fn leave_when_written(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     mut task: Task<Committed>,
 ) -> CollectDialog {
     match task.take() {

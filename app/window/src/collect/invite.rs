@@ -24,7 +24,7 @@ use muster_core::{
 };
 use muster_intake::{
     ask::{outbox, request::RequestText},
-    mail::{AttachedFile, draft::MailDraft},
+    mail::{AttachedFile, outgoing::OutgoingMail},
 };
 use muster_model::{
     content::edit::Contact,
@@ -38,7 +38,7 @@ use muster_sync::{
     node::state::{Handouts, SyncedWorkspace},
 };
 
-use super::{Drafts, SyncActivity};
+use super::{PageState, SyncActivity};
 use crate::{
     bridge::{
         requests::{KeepEmailAddresses, MakeTickets, NoteHandouts},
@@ -63,7 +63,7 @@ const DIALOG_WIDTH: f32 = 520.0;
 
 /// Invitations that are being made or shown.
 #[derive(Debug, Default)]
-pub struct InviteDraft {
+pub struct InviteState {
     way: way::WayQuestion,
     code: Option<CodeDialog>,
     /// Whether the user has seen the recovery code in this session.
@@ -84,7 +84,7 @@ pub struct InviteDraft {
     /// Those of them that the dialog lists.
     shown: Vec<InviteId>,
     failure: Option<Advice>,
-    /// Those for which a draft was created.
+    /// Those for which a mail was created.
     mailed: BTreeSet<InviteId>,
     /// A ticket file that is being saved.
     saving: Task<PathBuf, String>,
@@ -94,7 +94,7 @@ pub struct InviteDraft {
     mailing: Task<(InviteId, PathBuf), String>,
 }
 
-impl InviteDraft {
+impl InviteState {
     /// Returns whether a dialog is shown, or about to be.
     pub fn is_open(&self) -> bool {
         !(self.wanted.is_empty() && self.making.is_empty() && self.shown.is_empty())
@@ -107,7 +107,7 @@ impl InviteDraft {
 }
 
 /// Returns the email address of the invited person `name`; empty if this device doesn't know it.
-pub(super) fn address_of(cx: &PageContext<'_, Drafts>, name: &str) -> String {
+pub(super) fn address_of(cx: &PageContext<'_, PageState>, name: &str) -> String {
     cx.synced_workspace()
         .and_then(|it| it.sync.email_addresses.get(name))
         .cloned()
@@ -115,14 +115,14 @@ pub(super) fn address_of(cx: &PageContext<'_, Drafts>, name: &str) -> String {
 }
 
 /// Makes invitations. If the workspace has no way of exchange yet, the user chooses one first.
-pub fn begin(cx: &mut PageContext<'_, Drafts>, wanted: Vec<WantedInvitation>) {
-    cx.drafts.invite.wanted = wanted;
-    cx.drafts.invite.with = Changeset::default();
-    cx.drafts.invite.undo = None;
+pub fn begin(cx: &mut PageContext<'_, PageState>, wanted: Vec<WantedInvitation>) {
+    cx.page_state.invite.wanted = wanted;
+    cx.page_state.invite.with = Changeset::default();
+    cx.page_state.invite.undo = None;
 }
 
 /// Invites another device of the user.
-pub fn add_own_device(cx: &mut PageContext<'_, Drafts>) {
+pub fn add_own_device(cx: &mut PageContext<'_, PageState>) {
     let Some((workspace, me)) = cx.workspace().and_then(|it| Some((it, it.own_member()?))) else {
         return;
     };
@@ -134,16 +134,17 @@ pub fn add_own_device(cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Invites a guest to answer in Muster.
-pub(super) fn invite_guest(cx: &mut PageContext<'_, Drafts>, guest: MemberId) {
+pub(super) fn invite_guest(cx: &mut PageContext<'_, PageState>, guest: MemberId) {
     let Some(workspace) = cx.workspace() else { return };
     match InviteGuest(guest).prepare(&cx.intent_context(workspace)) {
         Ok((terms, with)) => {
             let mut wanted = WantedInvitation::for_device(terms);
-            if let Some((review, book)) = cx.review().zip(cx.drafts.page.requests.book.as_ref()) {
+            if let Some((review, book)) = cx.review().zip(cx.page_state.page.requests.book.as_ref())
+            {
                 book.address(review.id, guest).clone_into(&mut wanted.recipient.address);
             }
             begin(cx, vec![wanted]);
-            cx.drafts.invite.with = with;
+            cx.page_state.invite.with = with;
         }
         Err(refused) => cx.show_failure(Advice::new(refusal::headline(&refused), "")),
     }
@@ -151,13 +152,13 @@ pub(super) fn invite_guest(cx: &mut PageContext<'_, Drafts>, guest: MemberId) {
 
 /// Shows invitations again. If a ticket has expired, is no longer known or names an earlier way of exchange, a new
 /// invitation repeats it. The earlier one stays valid.
-pub(crate) fn invite_again(cx: &mut PageContext<'_, Drafts>, invitations: &[InviteId]) {
+pub(crate) fn invite_again(cx: &mut PageContext<'_, PageState>, invitations: &[InviteId]) {
     let Some(synced) = cx.synced_workspace() else { return };
     let workspace = synced.workspace.as_ref();
     let mut usable = Vec::new();
     let mut wanted = Vec::new();
     for invite in invitations.iter().filter_map(|it| workspace.invites.get(it)) {
-        let known = cx.drafts.invite.made.get(&invite.id);
+        let known = cx.page_state.invite.made.get(&invite.id);
         if known.is_some_and(|(_, ticket)| data::names_way(ticket, &synced.sync))
             && why_unusable(invite, cx.now).is_none()
         {
@@ -176,19 +177,19 @@ pub(crate) fn invite_again(cx: &mut PageContext<'_, Drafts>, invitations: &[Invi
             Err(reason) => return cx.show_failure(Advice::new(reason, "")),
         }
     }
-    cx.drafts.invite.shown = usable;
+    cx.page_state.invite.shown = usable;
     begin(cx, wanted);
 }
 
 /// Notes that the user has got the invitation `id`, to pass it on.
-fn note_handout(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
+fn note_handout(cx: &mut PageContext<'_, PageState>, id: InviteId) {
     if let Some(workspace) = cx.state.workspace {
         cx.send(NoteHandouts { workspace, handouts: Handouts::of_invitation(id, cx.now) });
     }
 }
 
 /// Replaces an invitation by one for another `share`.
-pub(crate) fn change_share(cx: &mut PageContext<'_, Drafts>, id: InviteId, share: Share) {
+pub(crate) fn change_share(cx: &mut PageContext<'_, PageState>, id: InviteId, share: Share) {
     let Some(workspace) = cx.workspace() else { return };
     let Some(name) = workspace.invites.get(&id).map(|it| it.name.clone()) else { return };
     let person = InvitePerson { name: name.clone(), role: None, share: Some(share) };
@@ -197,48 +198,52 @@ pub(crate) fn change_share(cx: &mut PageContext<'_, Drafts>, id: InviteId, share
             cx.show_done(tr!("collect-invitation-replaced", name = &name));
             let recipient = Contact { address: address_of(cx, &name), name };
             begin(cx, vec![WantedInvitation { recipient, terms }]);
-            cx.drafts.invite.with = with;
+            cx.page_state.invite.with = with;
         }
         Err(refused) => cx.show_failure(Advice::new(refusal::headline(&refused), "")),
     }
 }
 
 /// Draws the dialog that is open, whatever page is shown.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, activity: SyncActivity) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, activity: SyncActivity) {
     let Some(synced) = cx.synced_workspace() else { return };
     finish_files(cx);
     if !way::ask_if_needed(ui, cx, synced, activity) {
         return;
     }
-    if !cx.drafts.invite.wanted.is_empty() {
+    if !cx.page_state.invite.wanted.is_empty() {
         request_tickets(cx, &synced.workspace);
     }
-    if cx.drafts.invite.tickets.poll().is_running() {
+    if cx.page_state.invite.tickets.poll().is_running() {
         return dialog::progress(ui, tr!("invite-letter"), tr!("invite-being-made"));
     }
     receive_tickets(cx, &synced.workspace);
-    if hand_over_code(ui, cx, synced) && cx.drafts.invite.is_open() {
+    if hand_over_code(ui, cx, synced) && cx.page_state.invite.is_open() {
         draw_invitations(ui, cx, synced);
     }
 }
 
 /// Shows the recovery code before an invitation, while only this device has it. Returns whether invitations can be shown now.
-fn hand_over_code(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) -> bool {
-    if let Some(Err(failure)) = cx.drafts.invite.erasing_code.take() {
+fn hand_over_code(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    synced: &SyncedWorkspace,
+) -> bool {
+    if let Some(Err(failure)) = cx.page_state.invite.erasing_code.take() {
         cx.show_failure(failure);
     }
-    let draft = &mut cx.drafts.invite;
+    let state = &mut cx.page_state.invite;
     let is_due = safety::shows_code_before_inviting(synced)
-        && !draft.shown.is_empty()
-        && !draft.has_seen_code;
-    let Some(mut dialog) = draft.code.take().or_else(|| is_due.then(CodeDialog::default)) else {
+        && !state.shown.is_empty()
+        && !state.has_seen_code;
+    let Some(mut dialog) = state.code.take().or_else(|| is_due.then(CodeDialog::default)) else {
         return true;
     };
-    draft.has_seen_code = true;
+    state.has_seen_code = true;
     match dialog.ui(ui, cx, synced, None) {
-        DialogResult::Open => cx.drafts.invite.code = Some(dialog),
+        DialogResult::Open => cx.page_state.invite.code = Some(dialog),
         DialogResult::With(true) => {
-            cx.drafts.invite.erasing_code = cx.call(SecureWorkspace {
+            cx.page_state.invite.erasing_code = cx.call(SecureWorkspace {
                 workspace: synced.workspace.id,
                 has_code: true,
                 key: None,
@@ -246,39 +251,39 @@ fn hand_over_code(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Synced
         }
         DialogResult::With(false) | DialogResult::Dismissed => {}
     }
-    cx.drafts.invite.code.is_none()
+    cx.page_state.invite.code.is_none()
 }
 
 /// Offers the recovery code again to a user who has skipped it.
 pub(super) fn draw_code_reminder(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
 ) {
     if safety::is_code_overdue(synced)
-        && !cx.drafts.invite.is_open()
+        && !cx.page_state.invite.is_open()
         && feedback::notice(ui, tr!("safety-code-overdue"), Some(tr!("safety-code-show")))
     {
-        cx.drafts.invite.code = Some(CodeDialog::default());
+        cx.page_state.invite.code = Some(CodeDialog::default());
     }
 }
 
 /// Writes the wanted invitations and their edits in one transaction.
-fn request_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
-    let wanted = std::mem::take(&mut cx.drafts.invite.wanted);
-    let changeset = std::mem::take(&mut cx.drafts.invite.with);
+fn request_tickets(cx: &mut PageContext<'_, PageState>, workspace: &Workspace) {
+    let wanted = std::mem::take(&mut cx.page_state.invite.wanted);
+    let changeset = std::mem::take(&mut cx.page_state.invite.with);
     let invitations = wanted.iter().map(|it| it.terms.clone()).collect();
-    cx.drafts.invite.making = wanted;
-    cx.drafts.invite.tickets =
+    cx.page_state.invite.making = wanted;
+    cx.page_state.invite.tickets =
         cx.call(MakeTickets { workspace: workspace.id, changeset, invitations });
 }
 
-fn receive_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
-    let draft = &mut cx.drafts.invite;
-    let making = std::mem::take(&mut draft.making);
-    match draft.tickets.take() {
+fn receive_tickets(cx: &mut PageContext<'_, PageState>, workspace: &Workspace) {
+    let state = &mut cx.page_state.invite;
+    let making = std::mem::take(&mut state.making);
+    match state.tickets.take() {
         Some(Ok(tickets)) => {
-            if let Some(mut step) = draft.undo.take() {
+            if let Some(mut step) = state.undo.take() {
                 step.add_invitations(&tickets);
                 cx.effects.push(Effect::RecordUndo(step));
             }
@@ -290,25 +295,25 @@ fn receive_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
                 if !wanted.recipient.address.is_empty() {
                     addresses.insert(wanted.terms.name, wanted.recipient.address.clone());
                 }
-                draft.shown.push(ticket.invite_id());
-                draft.made.insert(ticket.invite_id(), (wanted.recipient, ticket));
+                state.shown.push(ticket.invite_id());
+                state.made.insert(ticket.invite_id(), (wanted.recipient, ticket));
             }
-            cx.drafts.page.finish_adding();
+            cx.page_state.page.finish_adding();
             cx.send(NoteHandouts { workspace: workspace.id, handouts });
             if !addresses.is_empty() {
                 cx.send(KeepEmailAddresses { workspace: workspace.id, addresses });
             }
         }
-        Some(Err(failure)) => draft.failure = Some(failure),
+        Some(Err(failure)) => state.failure = Some(failure),
         None => {}
     }
 }
 
 /// Reports a ticket file that was saved, and opens a mail that was written.
-fn finish_files(cx: &mut PageContext<'_, Drafts>) {
-    match cx.drafts.invite.saving.take() {
+fn finish_files(cx: &mut PageContext<'_, PageState>) {
+    match cx.page_state.invite.saving.take() {
         Some(Ok(path)) => {
-            if let Some(id) = cx.drafts.invite.being_saved.take() {
+            if let Some(id) = cx.page_state.invite.being_saved.take() {
                 note_handout(cx, id);
             }
             let headline = tr!("invite-saved", path = path.display().to_string());
@@ -321,9 +326,9 @@ fn finish_files(cx: &mut PageContext<'_, Drafts>) {
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, tr!("bundles-another-place"))),
         None => {}
     }
-    match cx.drafts.invite.mailing.take() {
+    match cx.page_state.invite.mailing.take() {
         Some(Ok((id, path))) => {
-            cx.drafts.invite.mailed.insert(id);
+            cx.page_state.invite.mailed.insert(id);
             note_handout(cx, id);
             cx.push_effect(Effect::OpenFile(path));
         }
@@ -332,10 +337,10 @@ fn finish_files(cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
-fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
-    let draft = &cx.drafts.invite;
-    let tickets: Vec<Ticket> = draft.listed().map(|(_, ticket)| ticket.clone()).collect();
-    let next = draft.shown.iter().copied().find(|it| !draft.mailed.contains(it));
+fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
+    let state = &cx.page_state.invite;
+    let tickets: Vec<Ticket> = state.listed().map(|(_, ticket)| ticket.clone()).collect();
+    let next = state.shown.iter().copied().find(|it| !state.mailed.contains(it));
     let title = tr!("invite-ready", n = tickets.len());
     let result = dialog::show(ui, &title, DIALOG_WIDTH, |ui| {
         dialog::head(
@@ -343,7 +348,7 @@ fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sync
             &title,
             &tickets.first().and_then(invitation::describe_inviters_part).unwrap_or_default(),
         );
-        feedback::failure(ui, cx.drafts.invite.failure.as_ref());
+        feedback::failure(ui, cx.page_state.invite.failure.as_ref());
         dialog::scrolled(ui, |ui| {
             for (index, ticket) in tickets.iter().enumerate() {
                 if index > 0 {
@@ -356,17 +361,17 @@ fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sync
         dialog::only_button(ui, style(tr!("invite-done")))
     });
     if result != DialogResult::Open {
-        let draft = &mut cx.drafts.invite;
-        draft.shown.clear();
-        draft.mailed.clear();
-        draft.failure = None;
+        let state = &mut cx.page_state.invite;
+        state.shown.clear();
+        state.mailed.clear();
+        state.failure = None;
     }
 }
 
 /// Draws the row of `ticket`. The invitation `next` is the one to send next.
 fn draw_ticket(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     ticket: &Ticket,
     next: Option<InviteId>,
@@ -399,7 +404,7 @@ fn draw_ticket(
 
 fn draw_ticket_buttons(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     ticket: &Ticket,
     next: Option<InviteId>,
 ) {
@@ -410,15 +415,15 @@ fn draw_ticket_buttons(
     let write = tr!("invite-write-mail");
     if Button::icon_only(icon::DOWNLOAD, &name(save)).ui(ui).clicked() {
         let file = ticket_file(ticket);
-        cx.drafts.invite.saving = files::save_bytes(ui.ctx(), &file.name, file.bytes);
-        cx.drafts.invite.being_saved = Some(id);
+        cx.page_state.invite.saving = files::save_bytes(ui.ctx(), &file.name, file.bytes);
+        cx.page_state.invite.being_saved = Some(id);
     }
     if Button::link(copy).name(&name(copy)).ui(ui).clicked() {
         cx.push_effect(Effect::Copy(invitation::letter(ticket), tr!("invite-letter")));
         note_handout(cx, id);
     }
     let style = if next == Some(id) { Button::primary } else { Button::secondary };
-    if cx.drafts.invite.mailed.contains(&id) {
+    if cx.page_state.invite.mailed.contains(&id) {
         text::icon_in(ui, icon::CHECK, 14.0, theme::colors(ui).good.ink);
         text::small(ui, tr!("invite-draft-created"));
     } else if style(write).name(&name(write)).ui(ui).clicked() {
@@ -426,16 +431,16 @@ fn draw_ticket_buttons(
     }
 }
 
-/// Writes a mail draft for each listed invitation, and opens the one of `id`. Drafts replace all earlier ones, and a mail
-/// program may not have read the previous draft yet.
-fn write_mail(ctx: &Context, cx: &mut PageContext<'_, Drafts>, id: InviteId) {
+/// Writes a mail for each listed invitation, and opens the one of `id`. Mails replace all earlier ones, and a mail
+/// program may not have read the previous mail yet.
+fn write_mail(ctx: &Context, cx: &mut PageContext<'_, PageState>, id: InviteId) {
     let mut invites = Vec::new();
     if let Some(synced) = cx.synced_workspace() {
         // The email reminds only of an invitation that has left this window.
         let was_kept = |id| synced.sync.handouts.invitations.get(id) == Some(&None);
         invites.extend(synced.workspace.invites.values().filter(|it| !was_kept(&it.id)).cloned());
     }
-    let to_draft = move |(recipient, ticket): &(Contact, Ticket)| MailDraft {
+    let to_mail = move |(recipient, ticket): &(Contact, Ticket)| OutgoingMail {
         name: recipient.name.clone(),
         address: recipient.address.clone(),
         text: RequestText {
@@ -444,15 +449,15 @@ fn write_mail(ctx: &Context, cx: &mut PageContext<'_, Drafts>, id: InviteId) {
         },
         attachment: Some(ticket_file(ticket)),
     };
-    let listed: Vec<_> = cx.drafts.invite.listed().cloned().collect();
+    let listed: Vec<_> = cx.page_state.invite.listed().cloned().collect();
     let locale = cx.state.locale();
     let compose = move || {
         i18n::with_locale(locale, || {
-            outbox::mail_files(&listed.iter().map(&to_draft).collect::<Vec<_>>())
+            outbox::mail_files(&listed.iter().map(&to_mail).collect::<Vec<_>>())
         })
     };
     let (Some(folder), Some(index)) =
-        (cx.state.workspace_folder(), cx.drafts.invite.shown.iter().position(|it| *it == id))
+        (cx.state.workspace_folder(), cx.page_state.invite.shown.iter().position(|it| *it == id))
     else {
         return;
     };
@@ -460,7 +465,7 @@ fn write_mail(ctx: &Context, cx: &mut PageContext<'_, Drafts>, id: InviteId) {
         Ok(paths) => paths.into_iter().nth(index).map(|path| Ok((id, path))),
         Err(err) => Some(Err(tr!("ask-not-written", why = err.to_string()))),
     };
-    cx.drafts.invite.mailing = Task::spawn(ctx.clone(), write);
+    cx.page_state.invite.mailing = Task::spawn(ctx.clone(), write);
 }
 
 fn ticket_file(ticket: &Ticket) -> AttachedFile {

@@ -19,7 +19,7 @@ use muster_model::{
 use muster_sync::node::command::SyncSummary;
 
 use super::{
-    Drafts,
+    PageState,
     invite::{
         self,
         data::{WantedInvitation, ticket_terms},
@@ -68,9 +68,10 @@ enum MemberRequest {
 }
 
 /// Draws the dialog while it is open.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     save_handover(cx);
-    let (Some(synced), Some(mut open)) = (cx.synced_workspace(), cx.drafts.member_dialog.take())
+    let (Some(synced), Some(mut open)) =
+        (cx.synced_workspace(), cx.page_state.member_dialog.take())
     else {
         return;
     };
@@ -113,7 +114,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         dialog::confirm(ui, Button::primary(&texts.button).ignores_enter().why_not(why_not))
     });
     match (result, request) {
-        (DialogResult::Open, _) if !has_withdrawn => cx.drafts.member_dialog = Some(open),
+        (DialogResult::Open, _) if !has_withdrawn => cx.page_state.member_dialog = Some(open),
         (DialogResult::With(true), Ok(request)) => {
             send_request(cx, request);
             if let Some(sentence) = folder_warning {
@@ -126,7 +127,11 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Offers to withdraw a guest's answers instead of removing the guest. Returns whether the user chose that.
-fn offer_withdrawal(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, action: MemberAction) -> bool {
+fn offer_withdrawal(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    action: MemberAction,
+) -> bool {
     let MemberAction::Remove(guest) = action else { return false };
     let Some(shown) = cx.shown() else { return false };
     let clear = ClearAnswers { review: shown.review.id, guest: Some(guest) };
@@ -139,17 +144,17 @@ fn offer_withdrawal(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, action: Membe
     is_pressed
 }
 
-fn send_request(cx: &mut PageContext<'_, Drafts>, request: MemberRequest) {
+fn send_request(cx: &mut PageContext<'_, PageState>, request: MemberRequest) {
     match request {
         MemberRequest::Commit(changeset) => cx.commit_confirmed(changeset),
         MemberRequest::Erase(case, _) => drop(cx.run(case)),
         MemberRequest::MakeOwner(case, _) if case.to.is_none() => {
-            cx.drafts.handover = cx.run(case);
+            cx.page_state.handover = cx.run(case);
         }
         MemberRequest::MakeOwner(case, _) => drop(cx.run(case)),
         MemberRequest::Ticket(terms) => {
             let mut wanted = WantedInvitation::for_device(terms);
-            if let Some((review, book)) = cx.review().zip(cx.drafts.page.requests.book.as_ref())
+            if let Some((review, book)) = cx.review().zip(cx.page_state.page.requests.book.as_ref())
                 && let Some(member) = wanted.terms.member
             {
                 book.address(review.id, member).clone_into(&mut wanted.recipient.address);
@@ -160,8 +165,8 @@ fn send_request(cx: &mut PageContext<'_, Drafts>, request: MemberRequest) {
 }
 
 /// Saves the file of a handover, once the notes are erased and the new code opens it.
-fn save_handover(cx: &mut PageContext<'_, Drafts>) {
-    match cx.drafts.handover.take() {
+fn save_handover(cx: &mut PageContext<'_, PageState>) {
+    match cx.page_state.handover.take() {
         Some(Ok(_)) => cx.route(Route::SaveBundleFor(None)),
         Some(Err(failure)) => cx.show_failure(failure),
         None => {}
@@ -184,7 +189,7 @@ impl MemberDialog {
     /// Returns the request for the current input, or the reason why it can't be confirmed.
     fn prepare(
         &self,
-        cx: &PageContext<'_, Drafts>,
+        cx: &PageContext<'_, PageState>,
         workspace: &Workspace,
     ) -> Result<MemberRequest, String> {
         if let Some(reason) = cx.why_not(self.action.permission()) {
@@ -219,7 +224,7 @@ impl MemberDialog {
 
     /// Syncs once with all reachable devices if the action is a removal. Returns a warning if that didn't succeed; there is
     /// none if the only other device is being revoked.
-    fn sync_before_removal(&mut self, cx: &mut PageContext<'_, Drafts>) -> Option<String> {
+    fn sync_before_removal(&mut self, cx: &mut PageContext<'_, PageState>) -> Option<String> {
         let synced = cx.synced_workspace()?;
         let author = self.action.removed_author(synced)?;
         if matches!(self.exchange, Task::Idle) {
@@ -240,7 +245,7 @@ impl MemberDialog {
     fn draw_choices(
         &mut self,
         ui: &mut Ui,
-        cx: &PageContext<'_, Drafts>,
+        cx: &PageContext<'_, PageState>,
         texts: &MemberDialogTexts,
     ) {
         if let Some([kept, excluded]) = &texts.answer_choice {
@@ -273,7 +278,7 @@ impl MemberDialog {
     fn draw_role(
         &mut self,
         ui: &mut Ui,
-        cx: &PageContext<'_, Drafts>,
+        cx: &PageContext<'_, PageState>,
         member: MemberId,
         role: Role,
     ) {

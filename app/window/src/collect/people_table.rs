@@ -5,7 +5,7 @@ use muster_core::{people::assignment, text::i18n::tr};
 use muster_model::{control::ReviewState, people::sharing::Share};
 
 use super::{
-    Drafts, NARROW_PAGE,
+    NARROW_PAGE, PageState,
     action::{CollectAction, Offer},
     data::{CollectPage, CollectRow, Stage, route_label},
     draw_menu, person,
@@ -77,7 +77,7 @@ impl ColumnWidths {
 /// Draws the table. A control that is pressed sets `chosen`.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     page: &CollectPage,
     chosen: &mut Option<CollectAction>,
 ) {
@@ -111,8 +111,8 @@ pub(super) fn ui(
         if page.former.is_empty() {
             return;
         }
-        let sought = cx.drafts.person.sought;
-        let is_open = &mut cx.drafts.page.shows_former;
+        let sought = cx.page_state.person.sought;
+        let is_open = &mut cx.page_state.page.shows_former;
         *is_open |= sought.is_some() && page.former.iter().any(|it| it.member == sought);
         layout::rule(ui);
         ui.horizontal(|ui| {
@@ -132,7 +132,7 @@ pub(super) fn ui(
 /// Draws a row with the details that unfold from it. Returns the action that the user chose.
 fn draw_person(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     page: &CollectPage,
     row: &CollectRow,
     widths: ColumnWidths,
@@ -143,7 +143,7 @@ fn draw_person(
         chosen
     });
     table::set_role(&drawn.response, Role::Row);
-    if cx.drafts.person.sought.take_if(|it| Some(*it) == row.member).is_some() {
+    if cx.page_state.person.sought.take_if(|it| Some(*it) == row.member).is_some() {
         drawn.response.scroll_to_me(None);
     }
     drawn.inner
@@ -152,12 +152,12 @@ fn draw_person(
 /// Draws a person's circle and name. A click on a member unfolds their row.
 fn draw_name(
     ui: &mut Ui,
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     row: &CollectRow,
     chosen: &mut Option<CollectAction>,
 ) {
     if let Some(member) = row.member {
-        let (label, action) = if cx.drafts.person.unfolded.contains(&member) {
+        let (label, action) = if cx.page_state.person.unfolded.contains(&member) {
             (tr!("people-less", name = &row.name), CollectAction::Fold(member))
         } else {
             (tr!("people-more", name = &row.name), CollectAction::Unfold(member))
@@ -191,7 +191,7 @@ fn draw_line(ui: &mut Ui, cells: impl FnOnce(&mut Ui)) {
 
 fn draw_row(
     ui: &mut Ui,
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     page: &CollectPage,
     row: &CollectRow,
     widths: ColumnWidths,
@@ -234,7 +234,7 @@ fn draw_row(
 /// Draws the name of a person's questions. While they can be asked, a click offers the other areas.
 fn draw_share(
     ui: &mut Ui,
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     row: &CollectRow,
     chosen: &mut Option<CollectAction>,
 ) {

@@ -17,7 +17,7 @@ use muster_model::{
 use muster_sync::format::request_book::AskedMember;
 
 use super::{
-    Drafts,
+    PageState,
     action::{self, CollectAction},
     data::{CollectRow, Stage},
     invite,
@@ -37,14 +37,14 @@ const CAPTION_WIDTH: f32 = 104.0;
 
 /// The unfolded rows, and the text that was typed into them and isn't saved yet.
 #[derive(Debug, Default)]
-pub struct PersonDraft {
+pub struct PersonState {
     pub(super) unfolded: BTreeSet<MemberId>,
     /// A row that the table scrolls to when it is drawn next.
     pub(super) sought: Option<MemberId>,
     addresses: BTreeMap<MemberId, String>,
 }
 
-impl PersonDraft {
+impl PersonState {
     /// Unfolds the row of `member`, and brings it into view.
     pub fn unfold(&mut self, member: MemberId) {
         self.unfolded.insert(member);
@@ -55,7 +55,7 @@ impl PersonDraft {
 /// Draws the details of `row` if it is unfolded.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     row: &CollectRow,
     chosen: &mut Option<CollectAction>,
 ) {
@@ -65,7 +65,7 @@ pub(super) fn ui(
     if !row.words.is_empty() && row.stage != Stage::Done {
         frame.show(ui, |ui| text::small(ui, &tr!("labels-quoted", text = &row.words)));
     }
-    if !cx.drafts.person.unfolded.contains(&member.id) {
+    if !cx.page_state.person.unfolded.contains(&member.id) {
         return;
     }
     let details = PersonDetails::new(synced, member, cx.now);
@@ -115,7 +115,7 @@ fn draw_line(ui: &mut Ui, caption: &str, content: impl FnOnce(&mut Ui)) {
 
 fn draw_device(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     member: &Member,
     device: &DeviceRow,
     chosen: &mut Option<CollectAction>,
@@ -153,8 +153,13 @@ fn draw_device(
 }
 
 /// Draws the address that requests go to. It is stored with the requests of a review, so it needs an unfinished one.
-fn draw_address(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &CollectRow, member: &Member) {
-    let (Some(review), Some(book)) = (cx.review(), cx.drafts.page.requests.book.clone()) else {
+fn draw_address(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    row: &CollectRow,
+    member: &Member,
+) {
+    let (Some(review), Some(book)) = (cx.review(), cx.page_state.page.requests.book.clone()) else {
         return;
     };
     let is_asked = !row.is_me && member.removed.is_none() && review.state != ReviewState::Closed;
@@ -163,7 +168,7 @@ fn draw_address(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &CollectRow,
     }
     let saved = book.address(review.id, member.id);
     draw_line(ui, tr!("ask-address"), |ui| {
-        let Some(address) = draw_address_field(ui, &mut cx.drafts.person, member, saved) else {
+        let Some(address) = draw_address_field(ui, &mut cx.page_state.person, member, saved) else {
             return;
         };
         if address.trim().is_empty() || is_address(&address) {
@@ -176,19 +181,19 @@ fn draw_address(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &CollectRow,
             action::record_contact(cx, asked);
         } else {
             cx.show_warning(&tr!("ask-address-wrong", name = &member.name), "");
-            cx.drafts.person.addresses.insert(member.id, address);
+            cx.page_state.person.addresses.insert(member.id, address);
         }
     });
 }
 
-/// Draws the field, and keeps a changed text in `draft`. Returns the text when the user saves it.
+/// Draws the field, and keeps a changed text in `own_state`. Returns the text when the user saves it.
 fn draw_address_field(
     ui: &mut Ui,
-    draft: &mut PersonDraft,
+    own_state: &mut PersonState,
     member: &Member,
     saved: &str,
 ) -> Option<String> {
-    let mut value = draft.addresses.remove(&member.id).unwrap_or_else(|| saved.to_owned());
+    let mut value = own_state.addresses.remove(&member.id).unwrap_or_else(|| saved.to_owned());
     let width = (ui.available_width() - 120.0).clamp(100.0, 260.0);
     let field = field::bare(ui, &tr!("people-mail-of", name = &member.name), "", width, &mut value);
     if value == saved {
@@ -200,6 +205,6 @@ fn draw_address_field(
         return Some(value);
     }
     dialog::mark_unsaved_text(ui);
-    draft.addresses.insert(member.id, value);
+    own_state.addresses.insert(member.id, value);
     None
 }

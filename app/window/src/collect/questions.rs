@@ -8,7 +8,7 @@ use muster_core::{people::assignment, setup::framework::questions_below, text::i
 use muster_model::{review::LeaveOut, rights::Permission, snapshot::Review};
 use muster_scoring::framework::Framework;
 
-use super::{Drafts, data::CollectPage};
+use super::{PageState, data::CollectPage};
 use crate::{
     page::{PageContext, filter::FilterWords},
     theme,
@@ -28,7 +28,7 @@ pub(super) struct LeaveOutForm {
 }
 
 /// Names the questions that are left out, with the links that change this.
-pub(super) fn draw_left_out(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPage) {
+pub(super) fn draw_left_out(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &CollectPage) {
     let Some(review) = cx.review().map(|it| it.id) else { return };
     let may_change = cx.why_not(Permission::SetBaselines(Some(review))).is_none();
     for it in &page.left_out {
@@ -46,9 +46,9 @@ pub(super) fn draw_left_out(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page:
 }
 
 /// Draws the dialog while it is open.
-pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let (Some(review), Some(framework)) = (cx.review(), cx.framework()) else { return };
-    let Some(mut form) = cx.drafts.page.leave_out.take() else { return };
+    let Some(mut form) = cx.page_state.page.leave_out.take() else { return };
     let title = tr!("questions-leave-out-title");
     let result = dialog::show(ui, title, 560.0, |ui| {
         dialog::head(ui, title, tr!("questions-leave-out-means"));
@@ -79,7 +79,7 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         Some(dialog::confirm(ui, confirm)?.then_some(intent))
     });
     match result {
-        DialogResult::Open => cx.drafts.page.leave_out = Some(form),
+        DialogResult::Open => cx.page_state.page.leave_out = Some(form),
         DialogResult::With(Some(intent)) => cx.commit(&intent),
         DialogResult::With(None) | DialogResult::Dismissed => {}
     }

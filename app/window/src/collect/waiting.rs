@@ -6,7 +6,7 @@ use muster_core::{
     text::i18n::tr,
 };
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     page::PageContext,
     theme,
@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// Draws the list, unless it is empty.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, items: &[WaitingItem]) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, items: &[WaitingItem]) {
     if items.is_empty() {
         return;
     }
@@ -28,7 +28,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, items: &[Waiting
     ui.add_space(theme::S);
 }
 
-fn draw_item(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, item: &WaitingItem) {
+fn draw_item(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, item: &WaitingItem) {
     ui.horizontal(|ui| {
         ui.vertical(|ui| {
             ui.set_max_width(ui.available_width() * 0.6);
@@ -45,7 +45,7 @@ fn draw_item(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, item: &WaitingItem) 
     });
 }
 
-fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, item: &WaitingItem) {
+fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, item: &WaitingItem) {
     let why_not = cx.read_only().or(item.why_not.as_deref());
     let accept = item.subject.accept_label();
     let decline = tr!("people-waiting-decline");

@@ -15,7 +15,7 @@ use muster_scoring::answer::judgement::Decision;
 use muster_sync::node::state::SyncedWorkspace;
 
 use super::{
-    Drafts,
+    PageState,
     agreement_form::{self, CurrentQuestion},
     data::{Agenda, AgendaRow, AgreeCard, AgreePlace, AgreementForm},
 };
@@ -40,16 +40,17 @@ const MAX_UNFILTERED: usize = 12;
 /// Draws the tab.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &Arc<SyncedWorkspace>,
     agenda: &Agenda,
 ) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let Some(id) = &agenda.current else { return draw_empty(ui, cx) };
     let workspace = &synced.workspace;
-    let names = cx.drafts.grid.names();
+    let names = cx.page_state.grid.names();
     let compute = || AgreeCard::new(workspace, review, framework, id, names);
-    let card = cx.drafts.page.card.get_or_compute(synced, (review.id, id.clone(), names), compute);
+    let card =
+        cx.page_state.page.card.get_or_compute(synced, (review.id, id.clone(), names), compute);
     let Some(card) = card.as_ref() else { return };
     let place = AgreePlace { workspace: workspace.id, review: review.id, question: id.clone() };
     let why_not = cx.why_not(Permission::Agree(review.id));
@@ -67,7 +68,8 @@ pub(super) fn ui(
         None => {}
     }
     agreement_form::handle_keys(ui, cx, &question);
-    let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| draw_content(ui, cx, &question);
+    let content =
+        |ui: &mut Ui, cx: &mut PageContext<'_, PageState>| draw_content(ui, cx, &question);
     layout::with_footer(ui, cx, content, |ui, cx| {
         ui.set_max_width(ui.available_width().min(theme::WIDE));
         agreement_form::draw_footer(ui, cx, &question);
@@ -75,13 +77,13 @@ pub(super) fn ui(
 }
 
 /// Shows the question `to`, if there is one.
-pub(super) fn go_to_question(cx: &mut PageContext<'_, Drafts>, to: Option<&NodeId>) {
+pub(super) fn go_to_question(cx: &mut PageContext<'_, PageState>, to: Option<&NodeId>) {
     if to.is_some() {
         cx.push_effect(Effect::ShowQuestion(to.cloned()));
     }
 }
 
-fn draw_empty(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+fn draw_empty(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let (sentence, next, screen) = if cx.review().is_some_and(|it| it.is_secret()) {
         (tr!("agree-still-collecting"), Screen::Collect.go_title(), Screen::Collect)
     } else if cx.review().is_some_and(|it| it.disagreements.is_empty()) {
@@ -97,7 +99,7 @@ fn draw_empty(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
-fn draw_content(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
+fn draw_content(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: &CurrentQuestion<'_>) {
     let mut rect = ui.available_rect_before_wrap();
     let has_list = !cx.state.is_full_screen() && rect.width() > MIN_WIDTH_WITH_LIST;
     rect.min.x += theme::XL;
@@ -132,7 +134,7 @@ fn draw_content(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &Curren
 }
 
 /// Draws the context of the question, and buttons for its neighbours, where there is no list.
-fn draw_position(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
+fn draw_position(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: &CurrentQuestion<'_>) {
     let agenda = question.agenda;
     let Some((_, row)) = agenda.current_row() else { return };
     ui.horizontal(|ui| {
@@ -159,7 +161,7 @@ fn draw_position(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &Curre
     });
 }
 
-fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
+fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: &CurrentQuestion<'_>) {
     let agenda = question.agenda;
     let is_entered =
         agenda.rows.len() > MAX_UNFILTERED && cx.shared.filter.ui(ui, ui.available_width());
@@ -178,7 +180,7 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &CurrentQu
     let current = rows.iter().position(|it| it.id == question.card.id).zip(Some(&question.card.id));
     // The sentence about the other questions takes the place of a last row.
     let listed = QuestionRows { height: ROW_HEIGHT, count: rows.len() + 1, current };
-    let mut scroll = std::mem::take(&mut cx.drafts.page.scroll);
+    let mut scroll = std::mem::take(&mut cx.page_state.page.scroll);
     scroll.show(ui, listed, |ui, range| {
         for index in range {
             let Some(row) = rows.get(index) else {
@@ -194,14 +196,14 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &CurrentQu
             }
         }
     });
-    cx.drafts.page.scroll = scroll;
+    cx.page_state.page.scroll = scroll;
 }
 
 /// Returns whether an agreed answer or a comment at `place` isn't recorded yet.
-fn has_unsaved_input(cx: &PageContext<'_, Drafts>, place: &AgreePlace) -> bool {
-    let draft = &cx.drafts.page;
-    draft.forms.get(place).is_some_and(AgreementForm::is_begun)
-        || draft.comments.get(place).is_some_and(|it| !it.trim().is_empty())
+fn has_unsaved_input(cx: &PageContext<'_, PageState>, place: &AgreePlace) -> bool {
+    let own_state = &cx.page_state.page;
+    own_state.forms.get(place).is_some_and(AgreementForm::is_begun)
+        || own_state.comments.get(place).is_some_and(|it| !it.trim().is_empty())
 }
 
 /// Draws a question, which may be the current one or have unrecorded input. Returns whether it was pressed.

@@ -17,7 +17,7 @@ use muster_model::{
 };
 
 use super::{
-    Drafts,
+    PageState,
     agenda::go_to_question,
     answers,
     data::{Agenda, AgreeCard, AgreePlace, AgreementChoice, AgreementForm},
@@ -44,27 +44,27 @@ pub(super) struct CurrentQuestion<'a> {
 }
 
 impl CurrentQuestion<'_> {
-    fn form(&self, cx: &PageContext<'_, Drafts>) -> AgreementForm {
+    fn form(&self, cx: &PageContext<'_, PageState>) -> AgreementForm {
         if self.why_not.is_some() {
             return AgreementForm::default();
         }
-        let form = cx.drafts.page.forms.get(&self.place);
+        let form = cx.page_state.page.forms.get(&self.place);
         form.cloned().unwrap_or_else(|| AgreementForm::proposed(self.card))
     }
 
-    fn store(&self, cx: &mut PageContext<'_, Drafts>, form: AgreementForm) {
+    fn store(&self, cx: &mut PageContext<'_, PageState>, form: AgreementForm) {
         if self.why_not.is_some() {
             return;
         }
         if form == AgreementForm::proposed(self.card) {
-            cx.drafts.page.forms.remove(&self.place);
+            cx.page_state.page.forms.remove(&self.place);
         } else {
-            cx.drafts.page.forms.insert(self.place.clone(), form);
+            cx.page_state.page.forms.insert(self.place.clone(), form);
         }
     }
 
     /// Returns the reason why `form` can't be recorded, if so.
-    fn problem(&self, cx: &PageContext<'_, Drafts>, form: &AgreementForm) -> Option<String> {
+    fn problem(&self, cx: &PageContext<'_, PageState>, form: &AgreementForm) -> Option<String> {
         form.prepare(&cx.intent_context(cx.workspace()?), self.review, self.card).err()
     }
 
@@ -92,7 +92,7 @@ impl CurrentQuestion<'_> {
 /// Handles the keys that fill the form or press the primary button.
 pub(super) fn handle_keys(
     ui: &Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     question: &CurrentQuestion<'_>,
 ) {
     // A control with the focus takes Enter itself. In a field, Enter presses the button of that field.
@@ -119,14 +119,14 @@ pub(super) fn handle_keys(
         (None, _) => return,
     }
     focus::release(ui.ctx());
-    cx.drafts.page.asks_for_reason = question.problem(cx, &form).is_some();
+    cx.page_state.page.asks_for_reason = question.problem(cx, &form).is_some();
     question.store(cx, form);
 }
 
 /// Draws the levels and the fields below them, within `height` if possible, and then the details.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     question: &CurrentQuestion<'_>,
     height: f32,
 ) {
@@ -150,8 +150,9 @@ pub(super) fn ui(
         draw_fields(ui, cx, card, &mut form);
     }
     answers::draw_recorded_agreements(ui, card);
-    let has_comment = cx.drafts.page.comments.get(&question.place).is_some_and(|it| !it.is_empty());
-    let shows_details = cx.drafts.page.shows_details || has_comment;
+    let has_comment =
+        cx.page_state.page.comments.get(&question.place).is_some_and(|it| !it.is_empty());
+    let shows_details = cx.page_state.page.shows_details || has_comment;
     let label = match card.comments.len() {
         0 => tr!("agree-details").to_owned(),
         n => tr!("agree-details-comments", n = n),
@@ -159,7 +160,7 @@ pub(super) fn ui(
     let mark = if shows_details { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
     ui.horizontal_wrapped(|ui| {
         if Button::ghost(&label).icon(mark).ui(ui).clicked() {
-            cx.drafts.page.shows_details = !shows_details;
+            cx.page_state.page.shows_details = !shows_details;
             ui.scroll_to_cursor(Some(egui::Align::Center));
         }
         if question.why_not.is_none() && Button::ghost(tr!("notes-check")).ui(ui).clicked() {
@@ -176,7 +177,7 @@ pub(super) fn ui(
 /// Says that the choice will be shown as the user's judgement, if it will.
 fn draw_judgement_remark(
     ui: &mut Ui,
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     question: &CurrentQuestion<'_>,
     form: &AgreementForm,
 ) {
@@ -191,18 +192,18 @@ fn draw_judgement_remark(
 /// Draws the fields for the reason and for the words of those who disagree.
 fn draw_fields(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     card: &AgreeCard,
     form: &mut AgreementForm,
 ) {
-    if std::mem::take(&mut cx.drafts.page.asks_for_reason) {
+    if std::mem::take(&mut cx.page_state.page.asks_for_reason) {
         form::focus_next_field(ui);
     }
     let width = ui.available_width();
     let is_required = form.choice == Some(AgreementChoice::NotApplicable);
     let hint = if is_required { tr!("agree-lacks-na-reason") } else { tr!("agree-reason-hint") };
     field::short(ui, tr!("agree-reason"), hint, width, &mut form.reason);
-    let Some(choice) = form.choice.as_ref().filter(|_| !cx.drafts.grid.hides_names) else {
+    let Some(choice) = form.choice.as_ref().filter(|_| !cx.page_state.grid.hides_names) else {
         return;
     };
     for who in card.dissenters(choice) {
@@ -216,7 +217,7 @@ fn draw_fields(
 /// Draws the rarer choices, every answer in full, and the comments.
 fn draw_details(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     question: &CurrentQuestion<'_>,
     form: &mut AgreementForm,
 ) {
@@ -252,7 +253,7 @@ fn draw_details(
 /// Draws the ticks for dissent, and the buttons that record the outcome or lead on.
 pub(super) fn draw_footer(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     question: &CurrentQuestion<'_>,
 ) {
     let id = ui.make_persistent_id("width of the buttons");
@@ -267,7 +268,7 @@ pub(super) fn draw_footer(
         match (&question.why_not, form.choice.clone()) {
             (Some(reason), _) => drop(text::small_line(ui, reason)),
             (None, Some(_)) if question.is_unrated() => {}
-            (None, Some(_)) if cx.drafts.grid.hides_names => {
+            (None, Some(_)) if cx.page_state.grid.hides_names => {
                 text::small_line(ui, tr!("agree-names-on"));
             }
             (None, Some(choice)) => draw_dissent(ui, &question.card.dissenters(&choice), &mut form),
@@ -312,7 +313,7 @@ pub(super) fn draw_footer(
 }
 
 /// Draws the button that passes an unrated question on to another person.
-fn draw_ask_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+fn draw_ask_menu(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: &NodeId) {
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return };
     popup::show(&Button::secondary(tr!("agree-ask-other")).ui(ui), |ui| {
         for assign in discussion::others_to_ask(workspace, framework, review, question) {
@@ -364,7 +365,7 @@ fn draw_dissent(ui: &mut Ui, people: &[&PersonLabel], form: &mut AgreementForm) 
 
 /// Returns the label of the primary button.
 fn describe_next_step(
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     question: &CurrentQuestion<'_>,
     form: &AgreementForm,
 ) -> String {
@@ -402,7 +403,7 @@ fn next_to_record<'a>(question: &'a CurrentQuestion<'_>) -> Option<&'a NodeId> {
 }
 
 /// Does what the primary button says.
-fn take_next_step(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
+fn take_next_step(cx: &mut PageContext<'_, PageState>, question: &CurrentQuestion<'_>) {
     let form = question.form(cx);
     if form.choice.is_some() {
         return record(cx, question, &form);
@@ -410,29 +411,29 @@ fn take_next_step(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'
     match next_to_record(question) {
         _ if question.awaits_decision() => {}
         Some(next) => go_to_question(cx, Some(next)),
-        None if leads_to_concerns(cx) => cx.drafts.page.tab = super::DiscussTab::InWords,
+        None if leads_to_concerns(cx) => cx.page_state.page.tab = super::DiscussTab::InWords,
         None => leave(cx),
     }
 }
 
-fn must_end_collecting(cx: &PageContext<'_, Drafts>) -> bool {
+fn must_end_collecting(cx: &PageContext<'_, PageState>) -> bool {
     cx.review().is_some_and(|it| it.is_secret() && cx.why_not(Permission::Reveal(it.id)).is_none())
 }
 
 /// Returns whether people's concerns follow the last question. They don't in full screen, which a whole meeting sees.
-fn leads_to_concerns(cx: &PageContext<'_, Drafts>) -> bool {
+fn leads_to_concerns(cx: &PageContext<'_, PageState>) -> bool {
     !must_end_collecting(cx)
         && !cx.state.is_full_screen()
         && cx.shown().is_some_and(|it| !discussion::concerns(it.workspace, it.review).is_empty())
 }
 
 /// Returns the label of the button that calls [`leave`].
-pub(super) fn exit_label(cx: &PageContext<'_, Drafts>) -> &'static str {
+pub(super) fn exit_label(cx: &PageContext<'_, PageState>) -> &'static str {
     if must_end_collecting(cx) { tr!("collect-end") } else { tr!("agree-to-result") }
 }
 
 /// Goes to the result, or to the end of collecting while nothing can be decided yet.
-pub(super) fn leave(cx: &mut PageContext<'_, Drafts>) {
+pub(super) fn leave(cx: &mut PageContext<'_, PageState>) {
     cx.push_effect(Effect::SetFullScreen(false));
     if must_end_collecting(cx) {
         cx.route(Route::EndCollecting);
@@ -442,7 +443,7 @@ pub(super) fn leave(cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Records that the group found no common answer.
-fn leave_undecided(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
+fn leave_undecided(cx: &mut PageContext<'_, PageState>, question: &CurrentQuestion<'_>) {
     if question.awaits_decision() {
         let mut form = question.form(cx);
         form.choose(question.card, None);
@@ -450,24 +451,28 @@ fn leave_undecided(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<
     }
 }
 
-fn record(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>, form: &AgreementForm) {
+fn record(
+    cx: &mut PageContext<'_, PageState>,
+    question: &CurrentQuestion<'_>,
+    form: &AgreementForm,
+) {
     let Some(context) = cx.workspace().map(|it| cx.intent_context(it)) else { return };
     let Ok(changeset) = form.prepare(&context, question.review, question.card) else {
-        cx.drafts.page.asks_for_reason = true;
+        cx.page_state.page.asks_for_reason = true;
         return;
     };
     // A typed comment is sent as well, because the question may disappear from the list.
-    if cx.drafts.page.comments.get(&question.place).is_some_and(|it| !it.trim().is_empty()) {
+    if cx.page_state.page.comments.get(&question.place).is_some_and(|it| !it.trim().is_empty()) {
         add_comment(cx, &question.place);
     }
     cx.commit_confirmed(changeset);
-    cx.drafts.page.forms.remove(&question.place);
+    cx.page_state.page.forms.remove(&question.place);
     go_to_question(cx, question.agenda.next_undecided());
 }
 
 /// Draws a reason that was typed but not recorded before the review was closed. It can be copied or discarded.
-fn draw_unrecorded_reason(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, place: &AgreePlace) {
-    let Some(form) = cx.drafts.page.forms.get_mut(place) else { return };
+fn draw_unrecorded_reason(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, place: &AgreePlace) {
+    let Some(form) = cx.page_state.page.forms.get_mut(place) else { return };
     if form.reason.is_empty() {
         return;
     }
@@ -479,14 +484,14 @@ fn draw_unrecorded_reason(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, place: 
             cx.push_effect(Effect::Copy(text, tr!("answer-unsaved-text")));
         }
         if Button::ghost(tr!("answer-unsaved-discard")).ui(ui).clicked() {
-            cx.drafts.page.forms.remove(place);
+            cx.page_state.page.forms.remove(place);
         }
     });
 }
 
 fn draw_comments(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     card: &AgreeCard,
     place: &AgreePlace,
     read_only: Option<&str>,
@@ -498,7 +503,7 @@ fn draw_comments(
         text::small(ui, &comment.by);
         ui.add_space(theme::XS);
     }
-    let typed = cx.drafts.page.comments.entry(place.clone()).or_default();
+    let typed = cx.page_state.page.comments.entry(place.clone()).or_default();
     let field = field::area(ui, tr!("agree-comment"), tr!("agree-comment-hint"), 2, typed);
     let is_entered = form::is_entered(ui, &field);
     let empty = typed.trim().is_empty().then_some(tr!("agree-comment-empty"));
@@ -510,12 +515,12 @@ fn draw_comments(
 }
 
 /// Saves the comment that is typed at `place`. A refused one stays in its field.
-fn add_comment(cx: &mut PageContext<'_, Drafts>, place: &AgreePlace) {
-    let text = cx.drafts.page.comments.get(place).cloned().unwrap_or_default();
+fn add_comment(cx: &mut PageContext<'_, PageState>, place: &AgreePlace) {
+    let text = cx.page_state.page.comments.get(place).cloned().unwrap_or_default();
     let comment =
         CommentOnQuestion { review: place.review, question: place.question.clone(), text };
     if cx.prepare(&comment).is_ok() {
-        cx.drafts.page.comments.remove(place);
+        cx.page_state.page.comments.remove(place);
     }
     cx.commit(&comment);
 }

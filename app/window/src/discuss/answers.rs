@@ -6,7 +6,7 @@ use muster_core::text::{i18n::tr, labels};
 use muster_model::{findings::PickQuotation, rights::Permission};
 
 use super::{
-    Drafts,
+    PageState,
     data::{AgreeCard, DiscussPage, RecordedAgreement},
 };
 use crate::{
@@ -55,7 +55,7 @@ pub(super) fn draw_levels(
 }
 
 /// Draws the questions without levels, each with its answers.
-pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
+pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &DiscussPage) {
     layout::with_footer(
         ui,
         cx,
@@ -78,7 +78,7 @@ pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page:
 }
 
 /// Draws each text once. One that the report can quote has its tick.
-fn draw_open_answers(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
+fn draw_open_answers(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &DiscussPage) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let title = |id: &NodeId| framework.node(id).map_or("", |it| framework.short_title(it));
     let may_quote = !page.quotable.is_empty() && super::checks::may_judge(cx, review);
@@ -131,7 +131,7 @@ fn draw_open_answers(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &Discu
 /// Draws the tick that lets the report quote a text. `quote` is that text, and whether it is quoted.
 fn draw_quote_tick(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     label: &str,
     question: &NodeId,
     quote: (String, bool),

@@ -30,7 +30,7 @@ use muster_sync::node::{
 use muster_system::local_time;
 use serde::{Deserialize, Serialize};
 
-use super::{Drafts, data::AgreePlace};
+use super::{PageState, data::AgreePlace};
 use crate::{
     command::Effect,
     files::{self, FileContent},
@@ -53,7 +53,7 @@ const BUTTON_WIDTH: f32 = 110.0;
 
 /// Input and running tasks of the tab.
 #[derive(Debug, Default)]
-pub struct ChecksDraft {
+pub struct ChecksState {
     /// The open form of each review. It stays until its check is on disk, or the user cancels.
     forms: BTreeMap<ReviewId, CheckForm>,
     saving: Option<(ReviewId, Task<Committed>)>,
@@ -72,7 +72,7 @@ pub struct CheckForm {
     day: String,
 }
 
-impl ChecksDraft {
+impl ChecksState {
     /// Returns the forms with text for the reviews of `workspace`.
     pub fn unsaved(&self, workspace: &Workspace) -> Vec<(ReviewId, CheckForm)> {
         let forms = self
@@ -93,7 +93,7 @@ impl ChecksDraft {
 impl CheckForm {
     fn prepare(
         &self,
-        cx: &PageContext<'_, Drafts>,
+        cx: &PageContext<'_, PageState>,
         shown: ShownReview<'_>,
     ) -> Result<Changeset, String> {
         let Self { question, level, method, seen, day } = self.clone();
@@ -108,18 +108,18 @@ impl CheckForm {
     }
 }
 
-fn may_check(cx: &PageContext<'_, Drafts>) -> bool {
+fn may_check(cx: &PageContext<'_, PageState>) -> bool {
     cx.why_not(Permission::Judge).is_none()
 }
 
 /// Returns whether the user may change the judgement of the answers in `review`.
-pub(super) fn may_judge(cx: &PageContext<'_, Drafts>, review: &Review) -> bool {
+pub(super) fn may_judge(cx: &PageContext<'_, PageState>, review: &Review) -> bool {
     cx.read_only().is_none()
         && cx.workspace().is_some_and(|it| discussion::may_add_findings(it, review))
 }
 
 /// Opens the dialog for `question` in the review shown.
-pub fn begin(cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+pub fn begin(cx: &mut PageContext<'_, PageState>, question: &NodeId) {
     let Some(review) = cx.review() else { return };
     let own = cx.workspace().and_then(|it| RecordCheck::own(it, review.id, question).ok());
     let (level, method, seen, date) = match own {
@@ -133,15 +133,15 @@ pub fn begin(cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
         seen,
         day: labels::format_day(date),
     };
-    cx.drafts.page.checks.forms.insert(review.id, form);
+    cx.page_state.page.checks.forms.insert(review.id, form);
 }
 
 /// Draws the dialog until its check is on disk, or the user cancels.
-pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let Some(shown) = cx.shown() else { return };
     let review = shown.review.id;
     let title = tr!("notes-check");
-    let Some(mut form) = cx.drafts.page.checks.forms.remove(&review) else { return };
+    let Some(mut form) = cx.page_state.page.checks.forms.remove(&review) else { return };
     let changeset = form.prepare(cx, shown);
     let result = dialog::show(ui, title, theme::PAGE, |ui| {
         if !form.seen.is_empty() && !changeset.as_ref().is_ok_and(Changeset::is_empty) {
@@ -158,19 +158,19 @@ pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     match (result, changeset) {
         (DialogResult::Open, _) => {}
         (DialogResult::With(true), Ok(changeset)) if !changeset.is_empty() => {
-            cx.drafts.page.checks.saving = Some((review, cx.commit_task(changeset)));
+            cx.page_state.page.checks.saving = Some((review, cx.commit_task(changeset)));
         }
         (DialogResult::With(_) | DialogResult::Dismissed, _) => return,
     }
-    cx.drafts.page.checks.forms.insert(review, form);
+    cx.page_state.page.checks.forms.insert(review, form);
 }
 
 /// Draws the tab.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<SyncedWorkspace>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &Arc<SyncedWorkspace>) {
     let Some(shown) = cx.shown() else { return };
     let ShownReview { review, framework, .. } = shown;
     let compute = || review.suggested_checks(framework);
-    let suggested = cx.drafts.page.checks.suggested.get_or_compute(synced, review.id, compute);
+    let suggested = cx.page_state.page.checks.suggested.get_or_compute(synced, review.id, compute);
     layout::column(ui, theme::PAGE, |ui| {
         text::muted(ui, tr!("agree-checks-about"));
         let questions = review.questions(framework);
@@ -210,7 +210,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<Syn
 
 fn draw_suggestions(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     all: &[(NodeId, CheckReason)],
 ) {
@@ -235,7 +235,7 @@ fn draw_suggestions(
 
 fn draw_check(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     question: &Node,
     check: &Check,
@@ -277,7 +277,7 @@ fn draw_check(
                 review: review.id,
                 question: question.id.clone(),
             };
-            cx.drafts.page.checks.chosen_file = Some((place, chosen));
+            cx.page_state.page.checks.chosen_file = Some((place, chosen));
         }
         if Button::ghost(tr!("agree-check-withdraw")).ui(ui).clicked() {
             cx.commit(&WithdrawCheck { review: review.id, question: question.id.clone() });
@@ -287,7 +287,7 @@ fn draw_check(
 
 fn draw_fields(
     ui: &mut Ui,
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     form: &mut CheckForm,
 ) {
@@ -309,12 +309,12 @@ fn draw_fields(
 }
 
 /// Closes the form once its check is on disk, and attaches a chosen file.
-pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
-    if let Some((review, mut task)) = cx.drafts.page.checks.saving.take() {
+pub fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
+    if let Some((review, mut task)) = cx.page_state.page.checks.saving.take() {
         match task.take() {
-            None => cx.drafts.page.checks.saving = Some((review, task)),
+            None => cx.page_state.page.checks.saving = Some((review, task)),
             Some(Ok(_)) => {
-                cx.drafts.page.checks.forms.remove(&review);
+                cx.page_state.page.checks.forms.remove(&review);
                 if cx.review().is_some_and(|it| !it.can_be_amended()) {
                     cx.show_done(tr!("agree-check-next-review"));
                 }
@@ -322,9 +322,9 @@ pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
             Some(Err(failure)) => cx.show_failure(failure),
         }
     }
-    let Some((place, mut task)) = cx.drafts.page.checks.chosen_file.take() else { return };
+    let Some((place, mut task)) = cx.page_state.page.checks.chosen_file.take() else { return };
     match task.take() {
-        None if task.is_running() => cx.drafts.page.checks.chosen_file = Some((place, task)),
+        None if task.is_running() => cx.page_state.page.checks.chosen_file = Some((place, task)),
         None => {}
         Some(Err(sentence)) => {
             cx.show_failure(Advice::new(sentence, tr!("answer-not-attached")));

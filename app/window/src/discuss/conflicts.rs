@@ -12,7 +12,7 @@ use muster_core::{
     text::i18n::tr,
 };
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     command::{Effect, KeyShortcut, WindowCommand},
     page::PageContext,
@@ -26,12 +26,12 @@ use crate::{
 };
 use data::{ConflictsPage, SettledConflict};
 
-pub use data::ConflictsDraft;
+pub use data::ConflictsState;
 
 /// Draws Conflicts.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let Some(workspace) = cx.workspace() else { return };
-    let page = ConflictsPage::new(workspace, &cx.drafts.conflicts);
+    let page = ConflictsPage::new(workspace, &cx.page_state.conflicts);
     let head = PageHead { title: tr!("conflicts-title"), subtitle: tr!("conflicts-subtitle") };
 
     layout::plain_page(ui, theme::PAGE, &head, |ui| {
@@ -45,7 +45,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
         let is_empty = page.cases.is_empty()
             && page.unlisted.is_empty()
-            && cx.drafts.conflicts.settled.is_empty();
+            && cx.page_state.conflicts.settled.is_empty();
         if is_empty
             && layout::empty(ui, icon::GIT_MERGE, page.empty, Some(tr!("conflicts-overview")))
         {
@@ -57,7 +57,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Draws an item with its conflicting values.
-fn draw_case(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, case: &ConflictCase) {
+fn draw_case(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, case: &ConflictCase) {
     card(ui, |ui| {
         text::caption(ui, &case.location);
         text::heading(ui, &case.question);
@@ -68,7 +68,7 @@ fn draw_case(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, case: &ConflictCase)
             if draw_value(ui, case, index, why_not)
                 && let Some(keep) = &value.keep
             {
-                cx.drafts.conflicts.settled.insert(0, SettledConflict::new(case, index));
+                cx.page_state.conflicts.settled.insert(0, SettledConflict::new(case, index));
                 cx.commit(keep);
             }
         }
@@ -83,7 +83,7 @@ fn draw_case(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, case: &ConflictCase)
             let name = tr!("conflicts-later-what", question = &case.question);
             if Button::ghost(tr!("conflicts-later")).icon(icon::CLOCK).name(&name).ui(ui).clicked()
             {
-                cx.drafts.conflicts.postponed.insert(case.place.clone());
+                cx.page_state.conflicts.postponed.insert(case.place.clone());
             }
             if let Some(reason) = why_not {
                 text::small(ui, reason);
@@ -118,7 +118,7 @@ fn draw_value(ui: &mut Ui, case: &ConflictCase, index: usize, why_not: Option<&s
 }
 
 /// Goes to the page on which a new value can be written.
-fn rewrite_value(cx: &mut PageContext<'_, Drafts>, case: &ConflictCase) {
+fn rewrite_value(cx: &mut PageContext<'_, PageState>, case: &ConflictCase) {
     match case.place.clone() {
         ConflictPlace::Answer(review, question, member) => {
             let workspace = cx.workspace();
@@ -134,7 +134,7 @@ fn rewrite_value(cx: &mut PageContext<'_, Drafts>, case: &ConflictCase) {
 }
 
 /// Draws the number of postponed conflicts, with the button that lists them again.
-fn draw_postponed(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, count: usize) {
+fn draw_postponed(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, count: usize) {
     if count == 0 {
         return;
     }
@@ -142,21 +142,21 @@ fn draw_postponed(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, count: usize) {
         text::icon(ui, icon::CLOCK);
         text::muted(ui, &tr!("conflicts-put-off", n = count));
         if Button::ghost(tr!("conflicts-show-again")).ui(ui).clicked() {
-            cx.drafts.conflicts.postponed.clear();
+            cx.page_state.conflicts.postponed.clear();
         }
     });
     ui.add_space(theme::M);
 }
 
 /// Draws the conflicts settled in this session, with the kept value and the others.
-fn draw_settled_conflicts(ui: &mut Ui, cx: &PageContext<'_, Drafts>) {
-    if cx.drafts.conflicts.settled.is_empty() {
+fn draw_settled_conflicts(ui: &mut Ui, cx: &PageContext<'_, PageState>) {
+    if cx.page_state.conflicts.settled.is_empty() {
         return;
     }
     section(ui, tr!("conflicts-settled"), |ui| {
         let keys = WindowCommand::Undo.label().keys.map(KeyShortcut::text).unwrap_or_default();
         text::small(ui, &tr!("conflicts-undo", keys = keys));
-        for it in &cx.drafts.conflicts.settled {
+        for it in &cx.page_state.conflicts.settled {
             text::strong(ui, &it.question);
             text::body(ui, &tr!("conflicts-kept", what = &it.kept));
             for other in &it.others {

@@ -14,7 +14,7 @@ use muster_model::{content::action::ActionOrigin, rights::Permission};
 use muster_scoring::answer::judgement::Decision;
 use muster_sync::node::state::SyncedWorkspace;
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     command::Effect,
     discuss,
@@ -39,7 +39,7 @@ use data::{GridCard, GridColumn, GridPage, GridRow, NameDisplay};
 
 /// Choices in the grid, and cached models.
 #[derive(Debug, Default)]
-pub struct GridDraft {
+pub struct GridState {
     /// Whether the names of respondents are hidden, in all parts of Discuss.
     pub hides_names: bool,
     order: RowOrder<GridColumn>,
@@ -48,7 +48,7 @@ pub struct GridDraft {
     scroll: QuestionScroll,
 }
 
-impl GridDraft {
+impl GridState {
     /// Returns whether names are shown.
     pub fn names(&self) -> NameDisplay {
         if self.hides_names { NameDisplay::Hidden } else { NameDisplay::Shown }
@@ -72,14 +72,14 @@ const FIGURE_COLUMNS: [(GridColumn, f32); 3] =
     [(GridColumn::Count, 30.0), (GridColumn::Median, 58.0), (GridColumn::Range, 60.0)];
 
 /// Draws the grid.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<SyncedWorkspace>) {
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &Arc<SyncedWorkspace>) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let workspace = synced.workspace.as_ref();
-    let draft = &mut cx.drafts.grid;
-    let names = draft.names();
-    let order = draft.order;
+    let state = &mut cx.page_state.grid;
+    let names = state.names();
+    let order = state.order;
     let key = GridPageKey { review: review.id, names, order };
-    let page = draft.page.get_or_compute(synced, key.clone(), || {
+    let page = state.page.get_or_compute(synced, key.clone(), || {
         GridPage::new(workspace, review, framework, names, order)
     });
     let words = cx.shared.filter.words();
@@ -88,7 +88,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<Syn
     let ids: Vec<&NodeId> = rows.iter().map(|it| &it.id).collect();
     handle_keys(ui, cx, &ids);
     let chosen = cx.state.question.as_ref().filter(|it| ids.contains(it)).or(ids.first().copied());
-    let cards = &mut cx.drafts.grid.card;
+    let cards = &mut cx.page_state.grid.card;
     let card = chosen.map(|it| {
         let compute = || GridCard::new(workspace, review, it, names);
         cards.get_or_compute(synced, (key, it.clone()), compute)
@@ -101,7 +101,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<Syn
         ui.horizontal_wrapped(|ui| {
             cx.shared.filter.ui(ui, 180.0);
         });
-        draw_map(ui, &mut cx.drafts.grid, &page, &rows, chosen)
+        draw_map(ui, &mut cx.page_state.grid, &page, &rows, chosen)
     });
     if let Some(pressed) = central.inner {
         cx.push_effect(Effect::ShowQuestion(Some(pressed)));
@@ -111,7 +111,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<Syn
 /// Draws the current question beside the map, or below it in a narrow window.
 fn draw_side_panel(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     card: &GridCard,
     id: Option<&NodeId>,
 ) {
@@ -127,7 +127,7 @@ fn draw_side_panel(
 }
 
 /// Handles the keys that choose one of the `listed` questions.
-fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, Drafts>, listed: &[&NodeId]) {
+fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, PageState>, listed: &[&NodeId]) {
     let arrows = [egui::Key::ArrowDown, egui::Key::ArrowUp];
     let Some(key) = keys::pressed_key(ui.ctx(), cx.state, &arrows) else { return };
     // Without a chosen question, the first one is shown.
@@ -141,7 +141,7 @@ fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, Drafts>, listed: &[&NodeId]) {
 /// Draws the questions with the answers of each person. Returns the question that was pressed.
 fn draw_map(
     ui: &mut Ui,
-    draft: &mut GridDraft,
+    state: &mut GridState,
     page: &GridPage,
     rows: &[&GridRow],
     chosen: Option<&NodeId>,
@@ -157,11 +157,11 @@ fn draw_map(
     ScrollArea::horizontal().auto_shrink([false, false]).show(ui, |ui| {
         ui.set_min_width(title_width + cells + figures + theme::S);
         ui.spacing_mut().item_spacing = Vec2::ZERO;
-        draw_headings(ui, page, title_width, &mut draft.order);
+        draw_headings(ui, page, title_width, &mut state.order);
         let index = rows.iter().position(|it| Some(&it.id) == chosen);
         let listed =
             QuestionRows { height: ROW_HEIGHT, count: rows.len(), current: index.zip(chosen) };
-        draft.scroll.show(ui, listed, |ui, range| {
+        state.scroll.show(ui, listed, |ui, range| {
             for it in rows.iter().skip(range.start).take(range.len()) {
                 if draw_row(ui, it, title_width, (chosen == Some(&it.id)).into()) {
                     pressed = Some(it.id.clone());
@@ -322,7 +322,7 @@ fn draw_title(ui: &mut Ui, row: &GridRow, width: f32) {
 /// Draws the current question with its answers.
 fn draw_detail(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     card: &GridCard,
     id: Option<&NodeId>,
 ) {
@@ -382,14 +382,14 @@ pub(crate) fn draw_answers<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, card: &G
 }
 
 /// Draws the button that shows `question` with its levels, where an agreed answer is recorded.
-fn draw_agree_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+fn draw_agree_button(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: &NodeId) {
     if Button::secondary(tr!("compare-agree")).icon(icon::HANDSHAKE).ui(ui).clicked() {
         discuss::show_question(cx, question);
     }
 }
 
 /// Draws the button that records a check, if `question` has levels and the user may check it.
-fn draw_check_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+fn draw_check_button(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: &NodeId) {
     let Some(shown) = cx.shown() else { return };
     if shown.framework.node(question).is_some_and(|it| it.scale.is_some())
         && discuss::checks::may_judge(cx, shown.review)
@@ -400,7 +400,11 @@ fn draw_check_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &N
 }
 
 /// Draws the button that creates an action from the disagreement about `question`.
-pub(crate) fn draw_action_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+pub(crate) fn draw_action_button(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    question: &NodeId,
+) {
     let why_not = cx.why_not(Permission::ChangePlan);
     let button = Button::ghost(tr!("plan-add")).icon(icon::ROUTE);
     if button.why_not(why_not.as_deref()).ui(ui).clicked() {

@@ -11,7 +11,7 @@ use muster_core::{
 use muster_model::{content::action::ActionState, plan::SetActionState};
 use muster_system::local_time;
 
-use super::{HomeDraft, data::Agenda};
+use super::{HomeState, data::Agenda};
 use crate::{
     command::Effect,
     files,
@@ -36,7 +36,7 @@ fn rows(agenda: &Agenda) -> Vec<&DatedItem> {
 }
 
 /// Draws the section, unless it is empty.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agenda) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>, agenda: &Agenda) {
     for name in awaited_reviews(cx) {
         text::body(ui, &tr!("home-review-awaited", name = name));
     }
@@ -54,7 +54,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
 }
 
 /// Says that nothing is due, and names the next date, unless the section has content.
-pub(super) fn draw_nothing_due(ui: &mut Ui, cx: &PageContext<'_, HomeDraft>, agenda: &Agenda) {
+pub(super) fn draw_nothing_due(ui: &mut Ui, cx: &PageContext<'_, HomeState>, agenda: &Agenda) {
     if !rows(agenda).is_empty() || !awaited_reviews(cx).is_empty() {
         return;
     }
@@ -68,8 +68,8 @@ pub(super) fn draw_nothing_due(ui: &mut Ui, cx: &PageContext<'_, HomeDraft>, age
 }
 
 /// Reports the calendar file once it is saved.
-pub(super) fn finish_saving(cx: &mut PageContext<'_, HomeDraft>) {
-    match cx.drafts.calendar.take() {
+pub(super) fn finish_saving(cx: &mut PageContext<'_, HomeState>) {
+    match cx.page_state.calendar.take() {
         Some(Ok(path)) => {
             let headline = tr!("home-calendar-saved", path = path.display().to_string());
             cx.push_effect(Effect::ShowSavedFile(
@@ -84,7 +84,7 @@ pub(super) fn finish_saving(cx: &mut PageContext<'_, HomeDraft>) {
 }
 
 /// Returns the names of the organisations whose overdue review others have to start.
-fn awaited_reviews<'a>(cx: &PageContext<'a, HomeDraft>) -> Vec<&'a String> {
+fn awaited_reviews<'a>(cx: &PageContext<'a, HomeState>) -> Vec<&'a String> {
     let today = local_time::local_day(cx.now);
     let all = &cx.node_state.workspaces;
     all.values()
@@ -94,17 +94,17 @@ fn awaited_reviews<'a>(cx: &PageContext<'a, HomeDraft>) -> Vec<&'a String> {
         .collect()
 }
 
-pub(super) fn save_calendar(ui: &Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agenda) {
+pub(super) fn save_calendar(ui: &Ui, cx: &mut PageContext<'_, HomeState>, agenda: &Agenda) {
     let dates = &[agenda.dates.as_slice(), agenda.closed.as_slice()].concat();
     let only_site = dates.first().filter(|first| dates.iter().all(|it| it.site == first.site));
     let owner = only_site.map_or(tr!("shell-muster"), |it| &it.site);
     // Not translated: a file extension.
     let name = client_file_name(&[owner, tr!("home-calendar-file")], "ics");
-    cx.drafts.calendar =
+    cx.page_state.calendar =
         files::save_bytes(ui.ctx(), &name, muster_report::write_dates(dates).into_bytes());
 }
 
-fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, index: usize, row: &DatedItem) {
+fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>, index: usize, row: &DatedItem) {
     let title = &row.title;
     if index > 0 {
         layout::rule(ui);
@@ -144,7 +144,7 @@ fn draw_day(ui: &mut Ui, row: &DatedItem) -> f32 {
 }
 
 /// Marks the user's own work as done, and shows that of others on Plan.
-fn act_on(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem) {
+fn act_on(cx: &mut PageContext<'_, HomeState>, item: &DatedItem) {
     // Undo and the dialogs work on the workspace shown.
     cx.push_effect(Effect::OpenSite(item.workspace, item.review));
     let route = match item.subject {
@@ -160,7 +160,7 @@ fn act_on(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem) {
     cx.route(route);
 }
 
-fn mark_done(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem, action: ActionId) {
+fn mark_done(cx: &mut PageContext<'_, HomeState>, item: &DatedItem, action: ActionId) {
     let Some(synced) = cx.node_state.workspaces.get(&item.workspace) else { return };
     if let Some(reason) = cx.state.read_only.as_ref().or(synced.sync.read_only.as_ref()) {
         return cx.show_warning(tr!("shell-no-change"), reason);

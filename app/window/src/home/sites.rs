@@ -12,7 +12,7 @@ use muster_model::control::op::RenameTarget;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
 
-use super::HomeDraft;
+use super::HomeState;
 use crate::{
     command::Effect,
     page::PageContext,
@@ -66,11 +66,11 @@ impl Column {
 }
 
 /// Draws the section.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) {
     let today = local_time::local_day(cx.now);
     let mut workspaces: Vec<_> = cx.node_state.workspaces.values().collect();
     workspaces.sort_by_cached_key(|it| it.workspace.name.to_lowercase());
-    cx.drafts.rows.retain(|id, _| cx.node_state.workspaces.contains_key(id));
+    cx.page_state.rows.retain(|id, _| cx.node_state.workspaces.contains_key(id));
     layout::section(ui, tr!("home-sites"), |ui| {
         let card = layout::card(ui, |ui| {
             ui.spacing_mut().item_spacing.y = theme::XS;
@@ -83,7 +83,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) {
                 });
             });
             for synced in workspaces {
-                let memo = cx.drafts.rows.entry(synced.workspace.id).or_default();
+                let memo = cx.page_state.rows.entry(synced.workspace.id).or_default();
                 let sites = memo
                     .get_or_compute(synced, today, || SiteSummary::all(&synced.workspace, today));
                 for site in sites.iter() {
@@ -98,7 +98,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) {
 
 fn draw_row(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, HomeDraft>,
+    cx: &mut PageContext<'_, HomeState>,
     synced: &SyncedWorkspace,
     site: &SiteSummary,
 ) {
@@ -163,7 +163,7 @@ fn draw_cell(ui: &mut Ui, column: Column, site: &SiteSummary, notice: &str) {
 
 fn draw_menu(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, HomeDraft>,
+    cx: &mut PageContext<'_, HomeState>,
     synced: &SyncedWorkspace,
     site: &str,
 ) {
@@ -181,7 +181,7 @@ fn draw_menu(
         if picker::list_entry(ui, false, &tr!("home-remove-button", name = &workspace.name))
             .clicked()
         {
-            cx.drafts.removing = Some(workspace.id);
+            cx.page_state.removing = Some(workspace.id);
             ui.close();
         }
         text::small(ui, &sync_status::status_line(workspace, &synced.sync, 0, cx.now));

@@ -6,7 +6,7 @@ use muster_core::{
     next_step::{NextStep, SiteStep, Situation},
 };
 
-use super::{HomeDraft, data};
+use super::{HomeState, data};
 use crate::{
     command::Effect,
     page::{PageContext, next_step},
@@ -19,16 +19,16 @@ use crate::{
 const MAX_CARDS: usize = 4;
 
 /// Draws the cards, those that others wait for first. Returns whether there are any.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) -> bool {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) -> bool {
     let all = &cx.node_state.workspaces;
-    cx.drafts.steps.retain(|id, _| all.contains_key(id));
+    cx.page_state.steps.retain(|id, _| all.contains_key(id));
     let key = (next_step::quarter_hour(cx), cx.state.background);
     let mut cards = Vec::new();
     for (id, synced) in all {
         let has_moved = all.values().any(|it| synced.workspace.is_continued_in(&it.workspace));
         if data::needs_attention(cx, &synced.workspace) && !has_moved {
             let situation = Situation { synced, background: cx.state.background, now: cx.now };
-            let memo = cx.drafts.steps.entry(*id).or_default();
+            let memo = cx.page_state.steps.entry(*id).or_default();
             cards.extend(
                 memo.get_or_compute(synced, key, || SiteStep::all(situation)).iter().cloned(),
             );
@@ -44,7 +44,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) -> bool {
     !cards.is_empty()
 }
 
-fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, index: usize, card: &SiteStep) {
+fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>, index: usize, card: &SiteStep) {
     let Some(synced) = cx.node_state.workspaces.get(&card.workspace) else { return };
     let review = card.review.and_then(|it| synced.workspace.reviews.get(&it)).map(AsRef::as_ref);
     let Some(step) = next_step::as_offered_on(&card.step, Screen::Home) else { return };

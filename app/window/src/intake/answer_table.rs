@@ -26,7 +26,7 @@ use muster_model::{control::ReviewState, snapshot::Workspace};
 use muster_scoring::framework::shipped_frameworks;
 use muster_system::local_time;
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     bridge::requests::{ReadGuestHistory, ReadRequestBook},
     command::Effect,
@@ -43,7 +43,7 @@ use crate::{
 
 /// The file that is being read, and its page while that is open.
 #[derive(Debug, Default)]
-pub struct AnswerTableDraft {
+pub struct AnswerTableState {
     /// Whether the user asked in the palette to choose a file.
     pub is_requested: bool,
     /// Gives no page for a dropped file that is a reply.
@@ -69,7 +69,7 @@ struct CheckedImport {
     preview: Result<Preview, String>,
 }
 
-impl AnswerTableDraft {
+impl AnswerTableState {
     pub(crate) fn is_reading(&self) -> bool {
         !matches!(self.reading, Task::Idle)
     }
@@ -83,7 +83,7 @@ impl AnswerTableDraft {
 /// Returns a function that reads a file in the background, and says whether it is from another tool. The framework
 /// `chosen` is tried first.
 fn table_reader(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     purpose: Option<TableUse>,
     chosen: Option<FrameworkHash>,
 ) -> impl FnOnce(&Path) -> Result<TableImport, String> + use<> {
@@ -118,32 +118,36 @@ fn with_page(path: &Path, table: TableImport) -> (PathBuf, Option<MappingPage>) 
 }
 
 /// Lets the user choose the file of an earlier review, and shows it. The framework `chosen` is tried first.
-pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, Drafts>, chosen: Option<FrameworkHash>) {
+pub fn choose_file(
+    ctx: &Context,
+    cx: &mut PageContext<'_, PageState>,
+    chosen: Option<FrameworkHash>,
+) {
     let read = table_reader(cx, Some(TableUse::EarlierReview), chosen);
-    cx.drafts.answer_table.reading =
+    cx.page_state.answer_table.reading =
         files::open_with(ctx, tr!("tables-title"), |path| Ok(with_page(path, read(path)?)));
 }
 
 /// Lets the user choose a table with actions, and shows it.
-pub fn choose_actions(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
+pub fn choose_actions(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
     let read = table_reader(cx, Some(TableUse::Actions), None);
-    cx.drafts.answer_table.reading =
+    cx.page_state.answer_table.reading =
         files::open_with(ctx, tr!("plan-import-title"), |path| Ok(with_page(path, read(path)?)));
 }
 
 /// Shows a table as a list of questions.
-pub fn read_questions(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
+pub fn read_questions(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     let read = table_reader(cx, Some(TableUse::Questions), None);
-    cx.drafts.answer_table.reading =
+    cx.page_state.answer_table.reading =
         Task::spawn(ctx.clone(), move || Some(read(&path).map(|table| with_page(&path, table))));
 }
 
 /// Shows a dropped table; on Plan, its actions. Muster's own sheet of answers is passed on as a reply.
-pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
+pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     let read =
         table_reader(cx, (cx.state.screen == Screen::Plan).then_some(TableUse::Actions), None);
     let has_review = cx.review().is_some();
-    cx.drafts.answer_table.reading = Task::spawn(ctx.clone(), move || {
+    cx.page_state.answer_table.reading = Task::spawn(ctx.clone(), move || {
         if response::is_reply(&path) {
             return Some(Ok((path, None)));
         }
@@ -158,14 +162,14 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathB
 }
 
 /// Opens the page for a file that was read, and closes it once the table is imported.
-pub fn finish_tasks(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
-    if std::mem::take(&mut cx.drafts.answer_table.is_requested) {
+pub fn finish_tasks(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
+    if std::mem::take(&mut cx.page_state.answer_table.is_requested) {
         choose_file(ctx, cx, None);
     }
-    match cx.drafts.answer_table.reading.take() {
+    match cx.page_state.answer_table.reading.take() {
         None => {}
         Some(Ok((_, Some(page)))) => {
-            cx.drafts.answer_table.form = Some(ImportForm {
+            cx.page_state.answer_table.form = Some(ImportForm {
                 page,
                 screen: cx.state.screen,
                 date: String::new(),
@@ -175,15 +179,15 @@ pub fn finish_tasks(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
             });
         }
         Some(Ok((path, None))) => {
-            cx.drafts.answer_table.form = None;
+            cx.page_state.answer_table.form = None;
             cx.route(Route::ReadReplies(path));
         }
         Some(Err(sentence)) => cx.show_warning(tr!("tables-not-imported"), &sentence),
     }
-    match cx.drafts.answer_table.form.as_mut().and_then(|it| it.saving.take()) {
+    match cx.page_state.answer_table.form.as_mut().and_then(|it| it.saving.take()) {
         None => {}
         Some(Ok(outcome)) => {
-            cx.drafts.answer_table.form = None;
+            cx.page_state.answer_table.form = None;
             show_imported(cx, outcome.facts.review);
         }
         Some(Err(failure)) => cx.show_failure(failure),
@@ -191,7 +195,7 @@ pub fn finish_tasks(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Shows the result of the imported review, or that of a later one which is compared with it.
-fn show_imported(cx: &mut PageContext<'_, Drafts>, id: Option<ReviewId>) {
+fn show_imported(cx: &mut PageContext<'_, PageState>, id: Option<ReviewId>) {
     let Some(review) = id.and_then(|it| cx.workspace()?.reviews.get(&it)) else { return };
     if cx
         .review()
@@ -203,8 +207,8 @@ fn show_imported(cx: &mut PageContext<'_, Drafts>, id: Option<ReviewId>) {
 }
 
 /// Draws the page.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let Some(mut form) = cx.drafts.answer_table.form.take() else { return };
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let Some(mut form) = cx.page_state.answer_table.form.take() else { return };
     if form.page.mapper().purpose() == TableUse::Questions {
         return draw_questions(ui, cx, form);
     }
@@ -234,11 +238,11 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if typed.0 == form.date && typed.1 == form.title {
         form.checked = Some(checked);
     }
-    cx.drafts.answer_table.form = Some(form);
+    cx.page_state.answer_table.form = Some(form);
 }
 
 /// Draws the page of a table that becomes a framework on this device.
-fn draw_questions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, mut form: ImportForm) {
+fn draw_questions(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, mut form: ImportForm) {
     let folder = cx.state.workspace_folder().or_else(|| cx.state.data_dir.clone());
     let why_not =
         cx.state.read_only.as_deref().or(folder.is_none().then_some(tr!("frameworks-no-folder")));
@@ -260,7 +264,7 @@ fn draw_questions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, mut form: Impor
         }
         (Some(MappingEnd::Confirm) | None, _) => {}
     }
-    cx.drafts.answer_table.form = Some(form);
+    cx.page_state.answer_table.form = Some(form);
 }
 
 fn draw_review_fields(ui: &mut Ui, date: &mut String, title: &mut String, today: Date) {
@@ -273,7 +277,11 @@ fn draw_review_fields(ui: &mut Ui, date: &mut String, title: &mut String, today:
 
 impl ImportForm {
     /// Takes the last preview, or makes a new one if the mapping or the workspace has changed.
-    fn check(&mut self, cx: &PageContext<'_, Drafts>, workspace: &Arc<Workspace>) -> CheckedImport {
+    fn check(
+        &mut self,
+        cx: &PageContext<'_, PageState>,
+        workspace: &Arc<Workspace>,
+    ) -> CheckedImport {
         let table = Arc::clone(self.page.mapper());
         if let Some(checked) = self.checked.take()
             && Arc::ptr_eq(&checked.table, &table)
@@ -291,7 +299,7 @@ impl ImportForm {
 
     fn earlier_review(
         &self,
-        cx: &PageContext<'_, Drafts>,
+        cx: &PageContext<'_, PageState>,
         workspace: &Workspace,
     ) -> Result<ImportTable, String> {
         let table = Arc::clone(self.page.mapper());
@@ -301,7 +309,7 @@ impl ImportForm {
         Ok(ImportTable { review: table.to_review(workspace, &self.title, day), table })
     }
 
-    fn save(&mut self, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
+    fn save(&mut self, cx: &mut PageContext<'_, PageState>, workspace: &Workspace) {
         let table = Arc::clone(self.page.mapper());
         if table.purpose() != TableUse::EarlierReview {
             self.saving = cx.run(RecordTable { table });

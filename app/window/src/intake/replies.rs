@@ -24,7 +24,7 @@ use muster_model::{
 use muster_system::local_time;
 use tempfile::TempDir;
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     bridge::requests::ReadGuestHistory,
     command::Effect,
@@ -48,7 +48,7 @@ const NARROW_PAGE: f32 = 880.0;
 
 /// The replies on the page. Nothing of them is stored until they are recorded.
 #[derive(Debug, Default)]
-pub struct RepliesDraft {
+pub struct RepliesState {
     responses: Vec<ReceivedResponse>,
     /// Files that contain no reply, each with the reason.
     problems: Vec<String>,
@@ -72,7 +72,7 @@ pub struct RepliesDraft {
     open_copies: Vec<TempDir>,
 }
 
-impl RepliesDraft {
+impl RepliesState {
     /// Returns whether replies take the place of `screen`.
     pub(crate) fn covers(&self, screen: Screen) -> bool {
         screen == Screen::Collect && !self.responses.is_empty()
@@ -108,45 +108,45 @@ impl RepliesDraft {
 
 /// Adds replies to the page, and shows it.
 pub fn show(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     mut responses: Vec<ReceivedResponse>,
     problems: Vec<String>,
 ) {
     let Some(workspace) = cx.state.workspace else { return };
-    cx.drafts.replies.history = cx.call(ReadGuestHistory { workspace });
-    let draft = &mut cx.drafts.replies;
-    responses.retain(|new| !draft.responses.iter().any(|it| it.is_same_reply(new)));
+    cx.page_state.replies.history = cx.call(ReadGuestHistory { workspace });
+    let state = &mut cx.page_state.replies;
+    responses.retain(|new| !state.responses.iter().any(|it| it.is_same_reply(new)));
     // While the page is open, it also keeps naming the earlier files that had no reply.
-    draft.problems.retain(|it| !draft.responses.is_empty() && !problems.contains(it));
-    draft.problems.extend(problems);
-    draft.opened = responses.first().cloned();
-    draft.responses.append(&mut responses);
-    draft.preview = None;
-    draft.start_at_top();
+    state.problems.retain(|it| !state.responses.is_empty() && !problems.contains(it));
+    state.problems.extend(problems);
+    state.opened = responses.first().cloned();
+    state.responses.append(&mut responses);
+    state.preview = None;
+    state.start_at_top();
     cx.push_effect(Effect::Go(Screen::Collect));
 }
 
 /// Opens a copied attachment, and takes the replies off the page once they are recorded.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
-    match cx.drafts.replies.opening.take() {
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
+    match cx.page_state.replies.opening.take() {
         None => {}
         Some(Ok((folder, path))) => {
-            cx.drafts.replies.open_copies.push(folder);
+            cx.page_state.replies.open_copies.push(folder);
             cx.push_effect(Effect::OpenFile(path));
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, "")),
     }
-    let draft = &mut cx.drafts.replies;
-    match draft.recording.take() {
+    let state = &mut cx.page_state.replies;
+    match state.recording.take() {
         None => {}
         Some(Err(failure)) => cx.show_failure(failure),
         Some(Ok(_)) => {
-            let Some(recorded) = draft.recorded.take() else { return };
-            draft.responses.retain(|it| !recorded.contains(it));
-            draft.responses.extend(recorded.left_over());
-            draft.preview = None;
-            draft.start_at_top();
-            if let Some(workspace) = cx.state.workspace.filter(|_| draft.attaches_originals) {
+            let Some(recorded) = state.recorded.take() else { return };
+            state.responses.retain(|it| !recorded.contains(it));
+            state.responses.extend(recorded.left_over());
+            state.preview = None;
+            state.start_at_top();
+            if let Some(workspace) = cx.state.workspace.filter(|_| state.attaches_originals) {
                 let originals = recorded.answers.originals().into_iter();
                 cx.effects.extend(originals.map(|it| Effect::Attach(workspace, it)));
             }
@@ -158,7 +158,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Draws a link to the unclear lines that wait.
-pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let (Some(shown), None) = (cx.shown(), cx.why_not(Permission::ImportReplies)) else { return };
     let replies = waiting::about_questions(shown.workspace, shown.review);
     let n: usize = replies.iter().map(|it| it.answers.len()).sum();
@@ -168,48 +168,48 @@ pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Compares the replies with the current snapshot. While they are being recorded, the comparison stays as it was.
-fn current_preview(cx: &mut PageContext<'_, Drafts>) -> Option<Arc<RecordReplies>> {
+fn current_preview(cx: &mut PageContext<'_, PageState>) -> Option<Arc<RecordReplies>> {
     let workspace: &Arc<Workspace> = &cx.synced_workspace()?.workspace;
-    let draft = &mut cx.drafts.replies;
-    if let Some((compared, preview)) = &draft.preview
-        && (Arc::ptr_eq(compared, workspace) || draft.recording.is_running())
+    let state = &mut cx.page_state.replies;
+    if let Some((compared, preview)) = &state.preview
+        && (Arc::ptr_eq(compared, workspace) || state.recording.is_running())
     {
         return Some(Arc::clone(preview));
     }
-    let history = draft.history.value()?;
+    let history = state.history.value()?;
     let today = local_time::local_day(cx.now);
-    let preview = Arc::new(RecordReplies::new(workspace, history, &draft.responses, today));
-    if let Some(opened) = draft.opened.take() {
+    let preview = Arc::new(RecordReplies::new(workspace, history, &state.responses, today));
+    if let Some(opened) = state.opened.take() {
         let mut shown = preview.answers.responses.iter();
-        draft.selected = shown.position(|it| it.response.is_same_reply(&opened)).unwrap_or(0);
+        state.selected = shown.position(|it| it.response.is_same_reply(&opened)).unwrap_or(0);
     }
-    draft.preview = Some((Arc::clone(workspace), Arc::clone(&preview)));
+    state.preview = Some((Arc::clone(workspace), Arc::clone(&preview)));
     Some(preview)
 }
 
 /// Draws the page.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    if let Some(failure) = cx.drafts.replies.history.poll().error().cloned() {
-        cx.drafts.replies.close();
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    if let Some(failure) = cx.page_state.replies.history.poll().error().cloned() {
+        cx.page_state.replies.close();
         return cx.show_failure(failure);
     }
     let (Some(workspace), Some(preview)) = (cx.workspace(), current_preview(cx)) else { return };
     let replies: Vec<_> =
         preview.answers.responses.iter().map(|previewed| ShownReply { previewed }).collect();
-    let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
+    let content = |ui: &mut Ui, cx: &mut PageContext<'_, PageState>| {
         let page = cx.state.screen.title();
         let why_not = cx.read_only();
-        let draft = &mut cx.drafts.replies;
+        let state = &mut cx.page_state.replies;
         let mut choice = None;
         layout::column(ui, theme::WIDE, |ui| {
             let name = tr!("reply-back", page = page);
             if Button::link(page).icon(icon::ARROW_LEFT).name(&name).ui(ui).clicked() {
-                draft.close();
+                state.close();
             }
             text::title(ui, &tr!("reply-title", n = replies.len()));
-            feedback::warnings(ui, draft.problems.iter().map(|it| Advice::new(it, "")));
+            feedback::warnings(ui, state.problems.iter().map(|it| Advice::new(it, "")));
             ui.add_space(theme::XS);
-            draw_replies(ui, draft, workspace, &replies, |ui, response| {
+            draw_replies(ui, state, workspace, &replies, |ui, response| {
                 let question = RestQuestion { workspace, preview: &preview, response, why_not };
                 choice = question.ui(ui).map(|it| (it, preview.of_sender(response)));
             });
@@ -218,22 +218,22 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             record_sender(cx, workspace, replies, choice);
         }
     };
-    layout::keyed(ui, cx.drafts.replies.times_opened, |ui| {
+    layout::keyed(ui, cx.page_state.replies.times_opened, |ui| {
         layout::with_footer(ui, cx, content, |ui, cx| draw_footer(ui, cx, &preview));
     });
-    if cx.drafts.replies.preview.is_none() {
+    if cx.page_state.replies.preview.is_none() {
         ui.ctx().request_repaint();
     }
 }
 
 /// Records the `replies` of one person, as the user has read them.
 fn record_sender(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     replies: RecordReplies,
     choice: RestChoice,
 ) {
-    let Some(history) = cx.drafts.replies.history.value() else { return };
+    let Some(history) = cx.page_state.replies.history.value() else { return };
     let replies = match choice {
         RestChoice::WaitForMore => replies,
         RestChoice::NothingElseChanged => {
@@ -243,22 +243,22 @@ fn record_sender(
     record(cx, replies);
 }
 
-fn record(cx: &mut PageContext<'_, Drafts>, replies: RecordReplies) {
-    if !cx.drafts.replies.recording.is_running() {
-        cx.drafts.replies.recording = cx.run(replies.clone());
-        cx.drafts.replies.recorded = Some(replies);
+fn record(cx: &mut PageContext<'_, PageState>, replies: RecordReplies) {
+    if !cx.page_state.replies.recording.is_running() {
+        cx.page_state.replies.recording = cx.run(replies.clone());
+        cx.page_state.replies.recorded = Some(replies);
     }
 }
 
 /// Draws the list of senders, and the selected reply with `draw_below` under it.
 fn draw_replies(
     ui: &mut Ui,
-    draft: &mut RepliesDraft,
+    state: &mut RepliesState,
     workspace: &Workspace,
     replies: &[ShownReply<'_>],
     mut draw_below: impl FnMut(&mut Ui, &ReceivedResponse),
 ) {
-    draft.selected = draft.selected.min(replies.len().saturating_sub(1));
+    state.selected = state.selected.min(replies.len().saturating_sub(1));
     let width = ui.available_width();
     let is_wide = width >= NARROW_PAGE;
     let height = ui.clip_rect().height() * if is_wide { 0.8 } else { 0.25 };
@@ -268,21 +268,21 @@ fn draw_replies(
                 ui,
                 |ui| {
                     for (index, reply) in replies.iter().enumerate() {
-                        let is_selected = index == draft.selected;
+                        let is_selected = index == state.selected;
                         if ui
                             .push_id(index, |ui| {
                                 draw_sender(ui, workspace, *reply, is_selected.into())
                             })
                             .inner
                         {
-                            draft.selected = index;
+                            state.selected = index;
                         }
                     }
                 },
             );
-        } else if let Some(reply) = replies.get(draft.selected) {
-            layout::keyed(ui, draft.selected, |ui| {
-                reply.ui(ui, draft, workspace);
+        } else if let Some(reply) = replies.get(state.selected) {
+            layout::keyed(ui, state.selected, |ui| {
+                reply.ui(ui, state, workspace);
                 draw_below(ui, reply.response());
             });
         }
@@ -325,8 +325,8 @@ fn draw_sender(
 }
 
 /// Draws the button that records the replies that need no decision.
-fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &RecordReplies) {
-    let shown = preview.answers.responses.get(cx.drafts.replies.selected);
+fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, preview: &RecordReplies) {
+    let shown = preview.answers.responses.get(cx.page_state.replies.selected);
     let mut decided = preview.without_undecided();
     if let Some(shown) = shown {
         decided = decided.without_unread_words(&shown.response);

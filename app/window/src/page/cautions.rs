@@ -16,7 +16,7 @@ use crate::widgets::{
 
 /// A changeset that waits until the user has accepted its cautions.
 #[derive(Debug, Default)]
-pub struct CautionsDraft(pub(crate) Option<Changeset>);
+pub struct CautionsState(pub(crate) Option<Changeset>);
 
 /// Draws each caution with its consequence.
 pub(crate) fn draw_lines(ui: &mut Ui, workspace: &Workspace, cautions: &[Caution]) {

@@ -13,7 +13,7 @@ use muster_sync::{
 };
 
 use crate::{
-    state::relay::RelayDraft,
+    state::relay::RelayInput,
     widgets::{feedback, field, picker},
 };
 
@@ -23,7 +23,7 @@ pub struct DirectOptions {
     pub mode: NetworkMode,
     /// Relays whose tokens needn't be typed again.
     known: Vec<Relay>,
-    relay: RelayDraft,
+    relay: RelayInput,
 }
 
 /// Returns the title of the switch.
@@ -36,7 +36,7 @@ impl DirectOptions {
     pub fn new(switches: &SyncSwitches) -> Self {
         let current = switches.direct.clone().filter(|it| *it != DirectSync::Off);
         let selected = current.unwrap_or_else(network_mode::suggested_sync);
-        let relay = RelayDraft::new(selected.own_relay());
+        let relay = RelayInput::new(selected.own_relay());
         Self { mode: selected.mode(), known: switches.known_relays(), relay }
     }
 
@@ -72,18 +72,18 @@ impl DirectOptions {
     }
 
     fn draw_relay_fields(&mut self, ui: &mut Ui) {
-        let draft = &mut self.relay;
+        let input = &mut self.relay;
         field::field(
             ui,
             tr!("shell-relay-address"),
             tr!("shell-relay-address-hint"),
-            &mut draft.url,
+            &mut input.url,
         );
-        let keeps_token = matches!(draft.parse(&self.known), Some(Ok(it)) if it.token.is_some());
+        let keeps_token = matches!(input.parse(&self.known), Some(Ok(it)) if it.token.is_some());
         let hint =
             if keeps_token { tr!("shell-relay-token-keep") } else { tr!("shell-relay-token-hint") };
-        field::secret(ui, tr!("shell-relay-token"), hint, &mut draft.token);
-        match draft.parse(&self.known) {
+        field::secret(ui, tr!("shell-relay-token"), hint, &mut input.token);
+        match input.parse(&self.known) {
             Some(Err(it)) => {
                 feedback::error_card(ui, &it.headline, &it.remedy, None);
             }

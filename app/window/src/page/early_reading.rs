@@ -21,13 +21,13 @@ use crate::{
 
 /// Reviews that the user decided to read early.
 #[derive(Debug, Default)]
-pub struct EarlyReadingDraft {
+pub struct EarlyReadingState {
     accepted: BTreeSet<ReviewId>,
     /// The last state of the node, and the same with those reviews. It keeps the pages' caches valid between frames.
     last: Option<(Arc<NodeState>, Arc<NodeState>)>,
 }
 
-impl EarlyReadingDraft {
+impl EarlyReadingState {
     /// Returns `published` with the answers that the user decided to read.
     pub(crate) fn apply(&mut self, published: Arc<NodeState>) -> Arc<NodeState> {
         if self.accepted.is_empty() {

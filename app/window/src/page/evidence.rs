@@ -24,7 +24,7 @@ use crate::{
 
 /// Attached files that are being opened or saved.
 #[derive(Debug, Default)]
-pub struct EvidenceDraft {
+pub struct EvidenceState {
     /// A copy of an attached file that is being saved where the user chose.
     saving: Task<PathBuf, String>,
     /// An attached file that the node reads.
@@ -91,8 +91,8 @@ fn draw_name_and_buttons<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, row: &Atta
     if is_missing_file {
         text::small(ui, &row.status);
     }
-    let draft = &cx.shared.evidence;
-    let is_busy = draft.saving.is_running() || draft.reading.is_running();
+    let state = &cx.shared.evidence;
+    let is_busy = state.saving.is_running() || state.reading.is_running();
     let why_not = is_busy.then_some(tr!("answer-saving-another"));
     if let (Some(file), Some(workspace)) = (row.file_id, cx.workspace().map(|it| it.id)) {
         let name = tr!("answer-open-file", file = &row.text);
@@ -115,14 +115,14 @@ pub fn poll_file_tasks<D>(ctx: &Context, cx: &mut PageContext<'_, D>) {
 }
 
 fn start_opening_or_saving<D>(ctx: &Context, cx: &mut PageContext<'_, D>) {
-    let draft = &mut cx.shared.evidence;
-    match draft.reading.take() {
+    let state = &mut cx.shared.evidence;
+    match state.reading.take() {
         None => {}
-        Some(Ok(OpenedFile { name, bytes })) if draft.opens_file => {
-            draft.opening = files::copy_read_only(ctx, &name, bytes);
+        Some(Ok(OpenedFile { name, bytes })) if state.opens_file => {
+            state.opening = files::copy_read_only(ctx, &name, bytes);
         }
         Some(Ok(OpenedFile { name, bytes })) => {
-            draft.saving = files::save_foreign(ctx, &name, bytes);
+            state.saving = files::save_foreign(ctx, &name, bytes);
         }
         Some(Err(failure)) => cx.show_failure(failure),
     }

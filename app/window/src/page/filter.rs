@@ -13,12 +13,12 @@ use crate::{
 
 /// The words typed into the filter of a page. They are cleared when another page is shown.
 #[derive(Debug, Default)]
-pub struct FilterDraft {
+pub struct FilterState {
     screen: Screen,
     words: String,
 }
 
-impl FilterDraft {
+impl FilterState {
     /// Clears the filter if `screen` differs from the page shown before.
     pub fn enter_page(&mut self, screen: Screen) {
         if self.screen != screen {

@@ -15,12 +15,12 @@ use crate::{task::Task, theme, widgets::field};
 
 /// Names as typed.
 #[derive(Debug, Default)]
-pub struct NamesDraft {
+pub struct NamesState {
     organisation: String,
     me: String,
 }
 
-impl NamesDraft {
+impl NamesState {
     pub(crate) fn own_name(&self) -> &str {
         self.me.trim()
     }
@@ -63,24 +63,24 @@ fn lacks_own_name(workspace: &Workspace) -> bool {
 /// Draws a field for each name that is still a placeholder. Returns the reason why the dialog can't go on yet.
 pub fn draw_fields<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) -> Option<&'static str> {
     let workspace = cx.workspace()?;
-    let draft = &mut cx.shared.names;
+    let state = &mut cx.shared.names;
     let mut why_not = None;
     if lacks_organisation(workspace) {
         let name = tr!("welcome-organisation");
         let hint = tr!("welcome-organisation-hint");
-        field::field(ui, name, hint, &mut draft.organisation);
+        field::field(ui, name, hint, &mut state.organisation);
         let mut others =
             cx.node_state.workspaces.values().filter(|it| it.workspace.id != workspace.id);
-        if draft.organisation.trim().is_empty() {
+        if state.organisation.trim().is_empty() {
             why_not = Some(tr!("welcome-organisation-missing"));
-        } else if others.any(|it| is_same_name(&it.workspace.name, &draft.organisation)) {
+        } else if others.any(|it| is_same_name(&it.workspace.name, &state.organisation)) {
             why_not = Some(tr!("welcome-organisation-taken"));
         }
         ui.add_space(theme::XS);
     }
     if lacks_own_name(workspace) {
-        field::field(ui, tr!("welcome-me"), tr!("welcome-me-hint"), &mut draft.me);
-        why_not = why_not.or(draft.me.trim().is_empty().then_some(tr!("join-name-first")));
+        field::field(ui, tr!("welcome-me"), tr!("welcome-me-hint"), &mut state.me);
+        why_not = why_not.or(state.me.trim().is_empty().then_some(tr!("join-name-first")));
         ui.add_space(theme::XS);
     }
     why_not

@@ -28,7 +28,7 @@ use muster_model::{
 };
 use muster_sync::format::randomness::new_action_id;
 
-use super::{Drafts, RowId, calendar::Calendar, grid};
+use super::{PageState, RowId, calendar::Calendar, grid};
 use crate::{
     command::Effect,
     page::{PageContext, ShownReview},
@@ -172,7 +172,7 @@ impl Cell {
 
 /// Draws and changes the rows of the plan in one frame.
 pub(super) struct Rows<'a, 'b> {
-    pub cx: &'a mut PageContext<'b, Drafts>,
+    pub cx: &'a mut PageContext<'b, PageState>,
     pub shown: ShownReview<'a>,
     pub view: &'a PlanView,
     /// Whether the user may change the whole plan.
@@ -192,7 +192,7 @@ impl<'a> Rows<'a, '_> {
     }
 
     fn edits(&mut self) -> &mut CellEdits {
-        self.cx.drafts.page.cells.entry(self.view.assessment).or_default()
+        self.cx.page_state.page.cells.entry(self.view.assessment).or_default()
     }
 
     fn suggestion(&self, action: &PlanAction) -> Option<&'a OwnerSuggestion> {
@@ -305,7 +305,7 @@ impl<'a> Rows<'a, '_> {
         let suggested = self.suggestion(action).and_then(|it| it.owner);
         ui.horizontal_top(|ui| {
             if let Some((_, early)) =
-                self.cx.drafts.page.typed_action.take_if(|(id, _)| *id == action.id)
+                self.cx.page_state.page.typed_action.take_if(|(id, _)| *id == action.id)
             {
                 cell::type_into(ui, early);
             }
@@ -460,7 +460,7 @@ impl<'a> Rows<'a, '_> {
             let goes_on =
                 is_entered || ui.input(|it| it.key_pressed(Key::Tab) && !it.modifiers.shift);
             if adds_row && goes_on && !self.edits().contains_key(key) {
-                let page = &mut self.cx.drafts.page;
+                let page = &mut self.cx.page_state.page;
                 match key {
                     Cell::Action(id, _) => page.typed_action = Some((*id, String::new())),
                     Cell::Finding(..) => page.unfolded = Some(key.row()),

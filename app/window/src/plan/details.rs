@@ -37,11 +37,11 @@ const DAY_WIDTH: f32 = 160.0;
 
 impl Rows<'_, '_> {
     pub(super) fn draw_fold_button(&mut self, ui: &mut Ui, row: &RowId, title: &str) {
-        let is_unfolded = self.cx.drafts.page.unfolded.as_ref() == Some(row);
+        let is_unfolded = self.cx.page_state.page.unfolded.as_ref() == Some(row);
         let arrow = if is_unfolded { icon::CHEVRON_UP } else { icon::CHEVRON_DOWN };
         if Button::icon_only(arrow, &tr!("plan-details-of", title = title)).ui(ui).clicked() {
             self.save_all();
-            self.cx.drafts.page.unfolded = (!is_unfolded).then(|| row.clone());
+            self.cx.page_state.page.unfolded = (!is_unfolded).then(|| row.clone());
         }
     }
 
@@ -51,10 +51,10 @@ impl Rows<'_, '_> {
         row: &RowId,
         content: impl FnOnce(&mut Self, &mut Ui),
     ) {
-        if self.cx.drafts.page.unfolded.as_ref() != Some(row) {
+        if self.cx.page_state.page.unfolded.as_ref() != Some(row) {
             return;
         }
-        if std::mem::take(&mut self.cx.drafts.page.scrolls_to_row) {
+        if std::mem::take(&mut self.cx.page_state.page.scrolls_to_row) {
             ui.scroll_to_cursor(Some(egui::Align::Center));
         }
         grid::wide_row(ui, ("details", row), |ui| {
@@ -132,7 +132,7 @@ impl Rows<'_, '_> {
                 });
             }
             if Button::link(tr!("plan-risk")).ui(ui).clicked() {
-                self.cx.drafts.page.dialog = Some(StateDialog::acceptance(finding));
+                self.cx.page_state.page.dialog = Some(StateDialog::acceptance(finding));
             }
         } else if Button::link(tr!("plan-reopen")).ui(ui).clicked() {
             self.set_state(finding, FindingState::Open);

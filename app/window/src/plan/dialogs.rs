@@ -56,7 +56,7 @@ impl StateDialog {
 
 impl Rows<'_, '_> {
     pub(super) fn draw_state_dialog(&mut self, ui: &mut Ui) {
-        let Some(mut form) = self.cx.drafts.page.dialog.take() else { return };
+        let Some(mut form) = self.cx.page_state.page.dialog.take() else { return };
         let Some(row) = self.view.findings.iter().find(|it| it.finding.id == form.finding) else {
             return;
         };
@@ -67,7 +67,7 @@ impl Rows<'_, '_> {
             None => self.draw_acceptance(ui, &row.finding, &mut form.text),
         });
         if matches!(result, DialogResult::Open) {
-            self.cx.drafts.page.dialog = Some(form);
+            self.cx.page_state.page.dialog = Some(form);
         }
     }
 

@@ -61,12 +61,12 @@ impl<'a> Rows<'a, '_> {
     pub(super) fn hold_rows(&mut self) {
         let page = (self.cx.state.screen, self.shown.review.id);
         let rows = self.view.all_findings().map(|it| (it.finding.id.clone(), Group::of(it)));
-        self.cx.drafts.page.held.get_or_insert_with(|| HeldRows { page, rows: rows.collect() });
+        self.cx.page_state.page.held.get_or_insert_with(|| HeldRows { page, rows: rows.collect() });
     }
 
     /// Returns the findings of `group`: those that are held there, and then new ones.
     fn rows_in(&self, group: Group) -> Vec<&'a PlanFinding> {
-        let held = self.cx.drafts.page.held.as_ref().map_or(&[][..], |it| &it.rows);
+        let held = self.cx.page_state.page.held.as_ref().map_or(&[][..], |it| &it.rows);
         let mut rows = Vec::new();
         for row in self.view.all_findings() {
             let place = held.iter().enumerate().find(|(_, (id, _))| *id == row.finding.id);
@@ -121,7 +121,7 @@ impl<'a> Rows<'a, '_> {
     }
 
     pub(super) fn draw_add_finding(&mut self, ui: &mut Ui) {
-        let is_requested = std::mem::take(&mut self.cx.drafts.page.begins_finding);
+        let is_requested = std::mem::take(&mut self.cx.page_state.page.begins_finding);
         if Button::link(tr!("results-findings-add")).ui(ui).clicked() || is_requested {
             ui.ctx().request_repaint();
             self.begin_row(NewRow { place: RowPlace::Findings, entries: Vec::new() });
@@ -129,7 +129,7 @@ impl<'a> Rows<'a, '_> {
     }
 
     fn draw_earlier(&mut self, ui: &mut Ui, findings: &[&PlanFinding]) {
-        let page = &mut self.cx.drafts.page;
+        let page = &mut self.cx.page_state.page;
         // The row that was searched for isn't among those above.
         page.shows_earlier |= page.scrolls_to_row;
         if !page.shows_earlier {
@@ -160,7 +160,7 @@ impl<'a> Rows<'a, '_> {
             row.work().collect()
         };
         let only = actions.first().copied().filter(|_| actions.len() == 1 && !is_accepted);
-        let unfolded = &mut self.cx.drafts.page.unfolded;
+        let unfolded = &mut self.cx.page_state.page.unfolded;
         if only.is_some_and(|it| *unfolded == Some(RowId::Action(it.id))) {
             *unfolded = Some(id.clone());
         }
@@ -307,7 +307,7 @@ impl<'a> Rows<'a, '_> {
         if is_fixed {
             self.set_state(finding, FindingState::Open);
         } else if row.needs_retest {
-            self.cx.drafts.page.dialog = Some(StateDialog::retest(finding, self.view.day));
+            self.cx.page_state.page.dialog = Some(StateDialog::retest(finding, self.view.day));
         } else {
             self.set_state(finding, FindingState::Fixed);
         }
@@ -378,7 +378,7 @@ impl<'a> Rows<'a, '_> {
                 && row.work().all(|it| it.is_open() == (it.id == action.id))
         });
         if let Some(row) = retested {
-            self.cx.drafts.page.dialog = Some(StateDialog::retest(&row.finding, self.view.day));
+            self.cx.page_state.page.dialog = Some(StateDialog::retest(&row.finding, self.view.day));
         } else {
             self.set_action_state(
                 action,

@@ -155,7 +155,7 @@ impl Rows<'_, '_> {
         self.draw_if_unfolded(ui, &id, |rows, ui| rows.draw_action_details(ui, row));
         self.draw_problems(ui, &id);
         if let Some(day) = opened_day {
-            self.cx.drafts.page.completion = Some(CompletionForm::new(it.id, day));
+            self.cx.page_state.page.completion = Some(CompletionForm::new(it.id, day));
         }
     }
 
@@ -180,7 +180,7 @@ impl Rows<'_, '_> {
     }
 
     pub(super) fn draw_completion_dialog(&mut self, ui: &mut Ui, view: &PlanView) {
-        let Some(mut form) = self.cx.drafts.page.completion.take() else { return };
+        let Some(mut form) = self.cx.page_state.page.completion.take() else { return };
         let Some(routine) = view.routines.iter().find(|it| it.id == form.routine) else { return };
         let result = dialog::show(ui, tr!("plan-complete"), 520.0, |ui| {
             dialog::head(ui, tr!("plan-complete"), "");
@@ -197,7 +197,7 @@ impl Rows<'_, '_> {
             dialog::confirm(ui, Button::primary(tr!("files-save")).why_not(why_not.as_deref()))
         });
         match (result, form.intent(self.view)) {
-            (DialogResult::Open, _) => self.cx.drafts.page.completion = Some(form),
+            (DialogResult::Open, _) => self.cx.page_state.page.completion = Some(form),
             (DialogResult::With(true), Ok(intent)) => {
                 self.commit(&intent, tr!("plan-stand-done"), &routine.title);
             }

@@ -19,7 +19,7 @@ use muster_core::{
 use muster_model::{rights::Permission, series::ChangeSettings};
 use muster_scoring::answer::setting::Setting;
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     command::Effect,
     page::PageContext,
@@ -30,7 +30,7 @@ use data::{CountedFact, TargetRow, TargetsPage};
 
 /// Input and expanded dimensions.
 #[derive(Debug, Default)]
-pub(super) struct TargetsDraft {
+pub(super) struct TargetsState {
     /// Typed values of the numbers that the score needs besides the answers.
     facts: BTreeMap<(ReviewId, Name), String>,
     /// Dimensions that are expanded to show their questions.
@@ -41,7 +41,7 @@ pub(super) struct TargetsDraft {
 const TARGET_WIDTH: f32 = 150.0;
 
 /// Draws the chart of scores and targets, with the choice of the target at the end of each row.
-fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
+fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &TargetsPage) {
     let why_not = cx.why_not(Permission::SetTargets(cx.review().map(|it| it.id)));
     let width = ui.available_width().min(theme::PAGE) - TARGET_WIDTH - theme::S;
     let (scene, middles) = draw_tall_scores(&page.chart, width, theme::ROW + 6.0);
@@ -62,14 +62,14 @@ fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage)
 }
 
 /// Draws the targets of the dimensions, then those of the questions.
-pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
+pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &TargetsPage) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let why_not = cx.why_not(Permission::SetTargets(Some(review.id)));
     draw_chart(ui, cx, page);
     ui.add_space(theme::L);
     text::heading(ui, tr!("targets-title"));
     for dimension in framework.dimensions() {
-        let expanded = &mut cx.drafts.page.targets.expanded;
+        let expanded = &mut cx.page_state.page.targets.expanded;
         let title = framework.short_title(dimension);
         let is_expanded = expanded.contains(&dimension.id);
         let mark = if is_expanded { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
@@ -95,7 +95,7 @@ pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: 
 }
 
 /// Draws the baselines and the counted numbers.
-fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
+fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &TargetsPage) {
     let Some(review) = cx.review().map(|it| it.id) else { return };
     let why_not = cx.why_not(Permission::SetBaselines(Some(review)));
     if let Some(reason) = &why_not {
@@ -115,7 +115,7 @@ fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage)
     });
 }
 
-fn change_setting(cx: &mut PageContext<'_, Drafts>, setting: Setting) {
+fn change_setting(cx: &mut PageContext<'_, PageState>, setting: Setting) {
     let Some(review) = cx.review() else { return };
     cx.commit(&ChangeSettings {
         assessment: review.assessment,
@@ -124,7 +124,7 @@ fn change_setting(cx: &mut PageContext<'_, Drafts>, setting: Setting) {
     });
 }
 
-fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &TargetRow) {
+fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, row: &TargetRow) {
     let indent = theme::XL + theme::M;
     let target_width = TARGET_WIDTH + theme::M;
     let title_width = (ui.available_width() - target_width - indent).clamp(120.0, 420.0);
@@ -136,7 +136,7 @@ fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &Tar
 }
 
 /// Draws the drop-down list of targets.
-fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &TargetRow) {
+fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, row: &TargetRow) {
     let current = row.levels.iter().find(|(level, _)| Some(level) == row.target_level.as_ref());
     let none = row.placeholder.as_str();
     let name = tr!("targets-target-of", place = &row.title);
@@ -155,7 +155,7 @@ fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &Targe
 }
 
 /// Draws the baselines, which select the questions of the review.
-fn draw_baselines(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
+fn draw_baselines(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &TargetsPage) {
     if page.baselines.is_empty() {
         return;
     }
@@ -183,8 +183,13 @@ fn draw_baselines(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsP
     text::small(ui, &page.asked_questions);
 }
 
-fn draw_fact(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, review: ReviewId, fact: &CountedFact) {
-    let typed = cx.drafts.page.targets.facts.entry((review, fact.id.clone()));
+fn draw_fact(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    review: ReviewId,
+    fact: &CountedFact,
+) {
+    let typed = cx.page_state.page.targets.facts.entry((review, fact.id.clone()));
     let typed = typed.or_insert_with(|| fact.number.clone());
     let field = field::field(ui, &fact.title, tr!("targets-number-hint"), typed);
     let text = typed.trim().to_owned();

@@ -11,7 +11,7 @@ use muster_core::{
 };
 use muster_scoring::answer::judgement::Severity;
 
-use super::{Drafts, ResultPage, ShownReview, editor, why};
+use super::{PageState, ResultPage, ShownReview, editor, why};
 use crate::{
     page::PageContext,
     theme::{
@@ -30,12 +30,12 @@ const MARGIN: Margin = Margin { left: 28, right: 28, top: 16, bottom: 18 };
 
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
     // An editor first appears in the frame after the click, which would otherwise take its focus away.
-    let is_edited = cx.drafts.page.editors.is_open(shown.review.id);
+    let is_edited = cx.page_state.page.editors.is_open(shown.review.id);
     let width = ui.available_width();
     let corner = theme::CORNER_CARD;
     let has_steps =
@@ -59,12 +59,12 @@ pub(super) fn ui(
             // A shortcut for the pointer. The keyboard has the link below.
             if ui.rect_contains_pointer(area) {
                 ui.ctx().set_cursor_icon(CursorIcon::PointingHand);
-                cx.drafts.page.shows_reasons ^= ui.input(|it| it.pointer.primary_clicked());
+                cx.page_state.page.shows_reasons ^= ui.input(|it| it.pointer.primary_clicked());
             }
         }
         let bottom = CornerRadius { sw: corner, se: corner, ..CornerRadius::ZERO };
         let colors = theme::colors(ui);
-        let shows_reasons = cx.drafts.page.shows_reasons;
+        let shows_reasons = cx.page_state.page.shows_reasons;
         let strip = Frame::new()
             .fill(colors.selected.fill)
             .corner_radius(if shows_reasons { CornerRadius::ZERO } else { bottom })
@@ -189,7 +189,7 @@ fn draw_step(painter: &Painter, step: Rect, tier: &TierStep) {
 /// Draws the summary or the words in its place, which a click edits, and the link to the reasons.
 fn draw_summary(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
@@ -229,7 +229,7 @@ fn draw_summary(
             }
         });
         layout::at_right(ui, |ui| {
-            layout::fold_link(ui, why, &mut cx.drafts.page.shows_reasons);
+            layout::fold_link(ui, why, &mut cx.page_state.page.shows_reasons);
         });
     });
 }

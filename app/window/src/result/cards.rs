@@ -8,7 +8,7 @@ use muster_core::{
 };
 use muster_scoring::{answer::judgement::Severity, framework::Framework};
 
-use super::questions::QuestionsDraft;
+use super::questions::QuestionsState;
 use crate::{
     theme::{self, ColorPair, icon},
     widgets::{Button, chart, layout, status, text},
@@ -25,7 +25,7 @@ const MAX_MOVED: usize = 6;
 pub(super) struct Cards<'a> {
     pub(super) view: &'a BoardSummary,
     pub(super) framework: &'a Framework,
-    pub(super) unfolded: &'a mut QuestionsDraft,
+    pub(super) unfolded: &'a mut QuestionsState,
 }
 
 pub(super) fn ui(ui: &mut Ui, cards: &mut Cards<'_>) {

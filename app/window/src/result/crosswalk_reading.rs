@@ -14,7 +14,7 @@ use muster_core::{
 use muster_model::series::crosswalk::{Crosswalk, CrosswalkSet};
 use muster_scoring::framework::Framework;
 
-use super::{Drafts, ShownReview};
+use super::{PageState, ShownReview};
 use crate::{
     page::{PageContext, memo::PageMemo},
     route::Route,
@@ -24,7 +24,7 @@ use crate::{
 
 /// The chosen framework, and the reading.
 #[derive(Debug, Default)]
-pub struct CrosswalkDraft {
+pub struct CrosswalkState {
     /// The framework whose categories are listed.
     chosen: Option<FrameworkHash>,
     page: PageMemo<CrosswalkKey, CrosswalkPage>,
@@ -50,22 +50,22 @@ struct CrosswalkPage {
 }
 
 /// Draws the content of the dialog.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
     dialog::head(ui, tr!("results-as"), tr!("results-as-about"));
     let Some(workspace) = cx.synced_workspace() else { return };
     let packs = &mut cx.shared.packs;
     packs.update(ui.ctx(), cx.state.library_folders());
-    let draft = &mut cx.drafts.page.crosswalk;
+    let state = &mut cx.page_state.page.crosswalk;
     let known = packs.all();
     let own = shown.framework;
-    let chosen = draft.chosen;
+    let chosen = state.chosen;
     let key = CrosswalkKey {
         review: shown.review.id,
         chosen,
         known: known.iter().map(|it| it.hash()).collect(),
         crosswalks: packs.crosswalks().to_vec(),
     };
-    let page = draft.page.get_or_compute(workspace, key, || {
+    let page = state.page.get_or_compute(workspace, key, || {
         let all: Vec<Arc<Framework>> = known.iter().chain([own]).map(Arc::clone).collect();
         let crosswalks = CrosswalkSet::new(&all, packs.crosswalks());
         let other = known.iter().find(|it| Some(it.hash()) == chosen);
@@ -86,7 +86,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
         }
         return;
     }
-    draw_framework_choice(ui, &page.frameworks, &mut draft.chosen);
+    draw_framework_choice(ui, &page.frameworks, &mut state.chosen);
     if let Some(reading) = &page.reading {
         dialog::scrolled(ui, |ui| layout::quoted(ui, |ui| draw_reading(ui, cx, reading)));
     }
@@ -108,7 +108,7 @@ fn draw_framework_choice(
     ui.add_space(theme::S);
 }
 
-fn draw_reading(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, reading: &CrosswalkReading) {
+fn draw_reading(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, reading: &CrosswalkReading) {
     text::strong(ui, &reading.describe_coverage());
     text::muted(ui, tr!("results-as-means"));
     if !reading.through.is_empty() {
@@ -125,7 +125,7 @@ fn draw_reading(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, reading: &Crosswa
     }
 }
 
-fn draw_dimension(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, dimension: &DimensionReading) {
+fn draw_dimension(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, dimension: &DimensionReading) {
     text::heading(ui, &dimension.title);
     for category in dimension.touched() {
         layout::rule(ui);
@@ -142,7 +142,7 @@ fn draw_dimension(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, dimension: &Dim
 }
 
 /// Draws a category with its related answers. Each answer is a button that leads to Answer.
-fn draw_category(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, category: &CategoryReading) {
+fn draw_category(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, category: &CategoryReading) {
     text::strong(ui, &category.title);
     for (index, answer) in category.answers.iter().enumerate() {
         let name = tr!("results-go-to", question = format!("{}, {}", answer.title, answer.text));

@@ -21,7 +21,7 @@ use muster_scoring::answer::judgement::{JudgementKey, JudgementValue};
 use muster_sync::node::command::Committed;
 use serde::{Deserialize, Serialize};
 
-use super::{Drafts, ShownReview};
+use super::{PageState, ShownReview};
 use crate::{
     page::PageContext,
     task::Task,
@@ -110,7 +110,11 @@ impl Editor {
         self.typed != self.initial
     }
 
-    fn prepare(&self, cx: &PageContext<'_, Drafts>, review: ReviewId) -> Result<Changeset, String> {
+    fn prepare(
+        &self,
+        cx: &PageContext<'_, PageState>,
+        review: ReviewId,
+    ) -> Result<Changeset, String> {
         if let Some(dimension) = self.dimension.clone() {
             let [text, ..] = self.typed.texts.clone();
             return cx.prepare(&WriteParagraph { review, dimension, text });
@@ -140,51 +144,57 @@ impl Editor {
 }
 
 /// Returns whether the user may edit the summary.
-pub(super) fn may_write(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> bool {
+pub(super) fn may_write(cx: &PageContext<'_, PageState>, shown: ShownReview<'_>) -> bool {
     cx.why_not(Permission::WriteFindings(shown.review.id)).is_none()
 }
 
 /// Opens the editor, or saves and closes it.
 pub(super) fn toggle_summary(
     ui: &Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     brief: &Brief,
 ) {
     ui.ctx().request_repaint();
-    if cx.drafts.page.editors.is_open(shown.review.id) {
+    if cx.page_state.page.editors.is_open(shown.review.id) {
         return save_and_close(cx, (shown.review.id, None));
     }
     let [author, mark] = [JudgementKey::PreparedBy, JudgementKey::Marking]
         .map(|it| shown.review.settings.judged_text(&it).unwrap_or_default().to_owned());
-    cx.drafts.page.editors.begin((shown.review.id, None), [brief.summary.clone(), author, mark]);
+    cx.page_state
+        .page
+        .editors
+        .begin((shown.review.id, None), [brief.summary.clone(), author, mark]);
 }
 
 /// Saves and closes the editors that were shown.
-pub fn save_and_leave(cx: &mut PageContext<'_, Drafts>) {
-    for key in std::mem::take(&mut cx.drafts.page.editors.shown) {
+pub fn save_and_leave(cx: &mut PageContext<'_, PageState>) {
+    for key in std::mem::take(&mut cx.page_state.page.editors.shown) {
         save_and_close(cx, key);
     }
 }
 
 /// Saves and closes the paragraphs of all dimensions but the `unfolded` one. They aren't drawn, so nothing else would.
-pub(super) fn leave_folded_paragraphs(cx: &mut PageContext<'_, Drafts>, unfolded: Option<&NodeId>) {
+pub(super) fn leave_folded_paragraphs(
+    cx: &mut PageContext<'_, PageState>,
+    unfolded: Option<&NodeId>,
+) {
     let is_folded =
         |(_, dimension): &EditorKey| dimension.is_some() && dimension.as_ref() != unfolded;
-    let folded: Vec<_> = cx.drafts.page.editors.shown.extract_if(.., is_folded).collect();
+    let folded: Vec<_> = cx.page_state.page.editors.shown.extract_if(.., is_folded).collect();
     for key in folded {
         save_and_close(cx, key);
     }
 }
 
-fn save_and_close(cx: &mut PageContext<'_, Drafts>, key: EditorKey) {
+fn save_and_close(cx: &mut PageContext<'_, PageState>, key: EditorKey) {
     save(cx, &key);
-    cx.drafts.page.editors.closing.insert(key);
+    cx.page_state.page.editors.closing.insert(key);
 }
 
 /// Begins to write the changed fields. If they are refused, the editor stays open and says why.
-fn save(cx: &mut PageContext<'_, Drafts>, key: &EditorKey) {
-    let editors = &cx.drafts.page.editors;
+fn save(cx: &mut PageContext<'_, PageState>, key: &EditorKey) {
+    let editors = &cx.page_state.page.editors;
     let Some(editor) = editors.open.get(key).filter(|it| it.is_changed()) else { return };
     let is_saving = editors.saving.get(key).is_some_and(|(sent, _)| *sent == editor.typed);
     if is_saving || editors.failed.contains(key) {
@@ -193,28 +203,28 @@ fn save(cx: &mut PageContext<'_, Drafts>, key: &EditorKey) {
     let typed = editor.typed.clone();
     let (review, _) = *key;
     match editor.prepare(cx, review) {
-        Ok(changeset) if changeset.is_empty() => cx.drafts.page.editors.note_saved(key, typed),
+        Ok(changeset) if changeset.is_empty() => cx.page_state.page.editors.note_saved(key, typed),
         Ok(changeset) => {
             let task = cx.commit_task(changeset);
-            cx.drafts.page.editors.saving.insert(key.clone(), (typed, task));
+            cx.page_state.page.editors.saving.insert(key.clone(), (typed, task));
         }
         Err(_) => {}
     }
 }
 
 /// Notes the texts that are on disk, reports those that couldn't be written, and closes the editors that were left.
-pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
-    for (key, (sent, mut task)) in std::mem::take(&mut cx.drafts.page.editors.saving) {
+pub fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
+    for (key, (sent, mut task)) in std::mem::take(&mut cx.page_state.page.editors.saving) {
         match task.take() {
-            None => drop(cx.drafts.page.editors.saving.insert(key, (sent, task))),
-            Some(Ok(_)) => cx.drafts.page.editors.note_saved(&key, sent),
+            None => drop(cx.page_state.page.editors.saving.insert(key, (sent, task))),
+            Some(Ok(_)) => cx.page_state.page.editors.note_saved(&key, sent),
             Some(Err(failure)) => {
-                cx.drafts.page.editors.failed.insert(key);
+                cx.page_state.page.editors.failed.insert(key);
                 cx.show_failure(failure);
             }
         }
     }
-    let Editors { open, saving, closing, .. } = &mut cx.drafts.page.editors;
+    let Editors { open, saving, closing, .. } = &mut cx.page_state.page.editors;
     for key in closing.extract_if(.., |it| !saving.contains_key(it)) {
         if open.get(&key).is_some_and(|it| !it.is_changed()) {
             open.remove(&key);
@@ -225,12 +235,12 @@ pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
 /// Draws the editor `key`, if it is open. `draw_fields` returns the ids of its fields; it saves while none has the focus.
 fn draw_editor(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     key: &EditorKey,
-    draw_fields: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>, &mut Editor) -> Vec<Id>,
+    draw_fields: impl FnOnce(&mut Ui, &mut PageContext<'_, PageState>, &mut Editor) -> Vec<Id>,
 ) {
-    let Some(mut editor) = cx.drafts.page.editors.get(key).cloned() else { return };
-    cx.drafts.page.editors.shown.insert(key.clone());
+    let Some(mut editor) = cx.page_state.page.editors.get(key).cloned() else { return };
+    cx.page_state.page.editors.shown.insert(key.clone());
     let (review, _) = *key;
     let form = ui.push_id("editor", |ui| {
         ui.spacing_mut().item_spacing.y = theme::S;
@@ -246,9 +256,9 @@ fn draw_editor(
         }
         fields
     });
-    cx.drafts.page.editors.open.insert(key.clone(), editor);
+    cx.page_state.page.editors.open.insert(key.clone(), editor);
     if ui.memory(|memory| form.inner.iter().any(|it| memory.has_focus(*it))) {
-        cx.drafts.page.editors.failed.remove(key);
+        cx.page_state.page.editors.failed.remove(key);
     } else {
         save(cx, key);
     }
@@ -256,7 +266,7 @@ fn draw_editor(
 
 pub(super) fn draw_if_open(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     brief: &Brief,
 ) {
@@ -280,7 +290,7 @@ pub(super) fn draw_if_open(
 /// Draws the paragraph on `dimension`, or its editor, and the link that switches between them.
 pub(super) fn draw_paragraph(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     brief: &Brief,
     dimension: &NodeId,
     title: &str,
@@ -288,7 +298,7 @@ pub(super) fn draw_paragraph(
     let Some(shown) = cx.shown() else { return };
     let key = (shown.review.id, Some(dimension.clone()));
     let stored = brief.paragraphs.get(dimension).map_or("", String::as_str);
-    let is_open = cx.drafts.page.editors.get(&key).is_some();
+    let is_open = cx.page_state.page.editors.get(&key).is_some();
     // The scope keeps the id of the link, and so its focus.
     ui.scope(|ui| {
         if is_open {
@@ -311,7 +321,10 @@ pub(super) fn draw_paragraph(
         if is_open {
             save_and_close(cx, key);
         } else {
-            cx.drafts.page.editors.begin(key, [stored.to_owned(), String::new(), String::new()]);
+            cx.page_state
+                .page
+                .editors
+                .begin(key, [stored.to_owned(), String::new(), String::new()]);
         }
     }
 }
@@ -346,7 +359,7 @@ fn draw_text(ui: &mut Ui, editor: &mut Editor, label: &str, stored: &str) -> Id 
 /// Draws a field for each strength, and buttons that hide it or bring the hidden ones back. Returns the ids of the fields.
 fn draw_strengths(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     editor: &mut Editor,
     brief: &Brief,

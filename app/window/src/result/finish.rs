@@ -24,7 +24,7 @@ use muster_report::profile;
 use muster_scoring::answer::judgement::JudgementKey;
 use muster_sync::node::command::Committed;
 
-use super::{Drafts, ShownReview};
+use super::{PageState, ShownReview};
 use crate::{
     command::Effect,
     page::{PageContext, names},
@@ -66,7 +66,7 @@ impl FinishDialog {
         Self { review: review.id, recovered: recovered.collect(), task: Task::Idle }
     }
 
-    fn prepare(&self, cx: &PageContext<'_, Drafts>) -> Result<Changeset, String> {
+    fn prepare(&self, cx: &PageContext<'_, PageState>) -> Result<Changeset, String> {
         let finish = FinishReview { review: self.review, note: String::new() };
         let ticked = self.recovered.iter().filter(|it| it.is_ticked);
         let fixes: Vec<_> = ticked
@@ -85,7 +85,11 @@ enum Choice {
 }
 
 /// Draws the button that opens the dialog, if the user may finish the review.
-pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+pub(super) fn draw_button(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    shown: ShownReview<'_>,
+) {
     let button =
         Button::secondary(tr!("results-finish-review")).ignores_enter().why_not(cx.read_only());
     if shown.workspace.may(Permission::CloseReview(shown.review.id)).is_ok()
@@ -96,8 +100,8 @@ pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
 }
 
 /// Draws the dialog while it is open.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
-    let open = cx.drafts.page.finish.take().filter(|it| it.review == shown.review.id);
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
+    let open = cx.page_state.page.finish.take().filter(|it| it.review == shown.review.id);
     let Some(mut state) = open else { return };
     if !shown.review.can_be_amended() {
         return;
@@ -125,12 +129,12 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
         }
         DialogResult::With(Choice::Cancel) | DialogResult::Dismissed => return,
     }
-    cx.drafts.page.finish = Some(state);
+    cx.page_state.page.finish = Some(state);
 }
 
 fn draw_content(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     state: &mut FinishDialog,
 ) -> Option<Choice> {
@@ -166,7 +170,7 @@ fn draw_content(
         };
         (missing_name, warning.is_some_and(|it| draw_warning(ui, &it)))
     });
-    let is_busy = state.task.is_running() || cx.drafts.page.author.saving.poll().is_running();
+    let is_busy = state.task.is_running() || cx.page_state.page.author.saving.poll().is_running();
     let why_not = changeset
         .as_ref()
         .err()
@@ -179,7 +183,7 @@ fn draw_content(
     choice.or(takes_a_look.then_some(Choice::TakeALook))
 }
 
-fn has_rival_edits(cx: &PageContext<'_, Drafts>) -> bool {
+fn has_rival_edits(cx: &PageContext<'_, PageState>) -> bool {
     cx.shown().is_some_and(|shown| {
         shown.workspace.rival_edits().iter().any(|it| it.assessment == shown.review.assessment)
     })
@@ -227,7 +231,7 @@ fn draw_warning(ui: &mut Ui, warning: &str) -> bool {
 }
 
 /// Goes to the place where `caution` can be settled.
-fn show_cause(cx: &mut PageContext<'_, Drafts>, caution: Option<&Caution>) {
+fn show_cause(cx: &mut PageContext<'_, PageState>, caution: Option<&Caution>) {
     match caution {
         Some(Caution::NeedsCheck(..)) => cx.route(Route::Checks),
         Some(Caution::Disagreement(_, question, _) | Caution::DecisionOutdated(_, question)) => {
@@ -256,19 +260,19 @@ pub(super) struct AuthorOffer {
 }
 
 /// Names the profile's author in the review shown, unless the user has declined that.
-pub(super) fn offer_author(cx: &mut PageContext<'_, Drafts>) {
-    cx.drafts.page.author.text = cx.state.read_author();
-    let (Some(shown), offer) = (cx.shown(), &cx.drafts.page.author) else { return };
+pub(super) fn offer_author(cx: &mut PageContext<'_, PageState>) {
+    cx.page_state.page.author.text = cx.state.read_author();
+    let (Some(shown), offer) = (cx.shown(), &cx.page_state.page.author) else { return };
     if !offer.is_declined
         && let Some(naming) = profile::name_author(shown.workspace, shown.review, &offer.text)
         && let Ok(changeset) = cx.prepare(&naming)
     {
-        cx.drafts.page.author.saving = cx.commit_task(changeset);
+        cx.page_state.page.author.saving = cx.commit_task(changeset);
     }
 }
 
-fn draw_author(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
-    let offer = &mut cx.drafts.page.author;
+fn draw_author(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
+    let offer = &mut cx.page_state.page.author;
     let named = shown.review.settings.judged_text(&JudgementKey::PreparedBy);
     if offer.text.is_empty()
         || named.is_some_and(|it| it != offer.text)
@@ -281,7 +285,7 @@ fn draw_author(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview
     let Some(is_wanted) = field::tick(ui, &label, named.is_some()) else { return };
     offer.is_declined = !is_wanted;
     let change = profile::set_author(shown.review, if is_wanted { &offer.text } else { "" });
-    cx.drafts.page.author.saving = match cx.prepare(&change) {
+    cx.page_state.page.author.saving = match cx.prepare(&change) {
         Ok(changeset) => cx.commit_task(changeset),
         Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
     };

@@ -4,7 +4,7 @@ use egui::Ui;
 use muster_core::{next_step::NextStep, text::i18n::tr};
 use muster_model::{control::ReviewState, rights::Permission};
 
-use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, sign_off};
+use super::{PageState, ResultPage, ShownReview, crosswalk_reading, sign_off};
 use crate::{
     page::{PageContext, next_step, remedies, rights, tell},
     route::{Remedy, Route},
@@ -32,7 +32,7 @@ impl ResultDialog {
 /// Draws the links to further steps, and what the result rests on.
 pub(super) fn draw_footer(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
@@ -51,7 +51,7 @@ pub(super) fn draw_footer(
 }
 
 /// Draws the button that opens the menu.
-pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
     popup::show(&Button::icon_only(icon::ELLIPSIS, tr!("results-more")).ui(ui), |ui| {
         tell::draw_menu_entry(ui, cx);
         if shown.review.respondents().len() > 1
@@ -62,7 +62,7 @@ pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: Sh
         }
         for dialog in [ResultDialog::Signatures, ResultDialog::ReadAs] {
             if picker::list_entry(ui, false, dialog.title()).clicked() {
-                cx.drafts.page.open(dialog);
+                cx.page_state.page.open(dialog);
                 ui.close();
             }
         }
@@ -78,8 +78,12 @@ pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: Sh
 }
 
 /// Draws the dialog from the menu, while it is open.
-pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
-    let Some(open) = cx.drafts.page.dialog else { return };
+pub(super) fn draw_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    shown: ShownReview<'_>,
+) {
+    let Some(open) = cx.page_state.page.dialog else { return };
     let result = dialog::show(ui, open.title(), 620.0, |ui| {
         match open {
             ResultDialog::Signatures => sign_off::ui(ui, cx, shown),
@@ -88,13 +92,13 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
         dialog::only_button(ui, Button::secondary(tr!("shell-close")))
     });
     if result != dialog::DialogResult::Open {
-        cx.drafts.page.dialog = None;
+        cx.page_state.page.dialog = None;
     }
 }
 
 /// Returns the steps that may follow a result.
 fn offered_routes(
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     step: &NextStep,
 ) -> Vec<(String, Route)> {
@@ -116,14 +120,14 @@ fn offered_routes(
     offered.chain(correct.map(|it| (it.label, Route::Remedy(it.remedy, it.review)))).collect()
 }
 
-fn may_start_next(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> bool {
+fn may_start_next(cx: &PageContext<'_, PageState>, shown: ShownReview<'_>) -> bool {
     let ShownReview { workspace, review, .. } = shown;
     review.state == ReviewState::Closed
         && workspace.current_reviews().iter().any(|it| it.id == review.id)
         && cx.why_not(Permission::OpenReview).is_none()
 }
 
-fn may_import_earlier(cx: &PageContext<'_, Drafts>) -> bool {
+fn may_import_earlier(cx: &PageContext<'_, PageState>) -> bool {
     let is_first = cx.shown().is_none_or(|it| {
         it.workspace.review_before(it.review).is_none() && !it.review.is_imported()
     });
@@ -131,7 +135,7 @@ fn may_import_earlier(cx: &PageContext<'_, Drafts>) -> bool {
 }
 
 /// Offers to import an earlier review, on a page without a result.
-pub(super) fn draw_without_result(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub(super) fn draw_without_result(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     if cx.workspace().is_none() || !may_import_earlier(cx) {
         return;
     }

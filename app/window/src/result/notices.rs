@@ -12,7 +12,7 @@ use muster_model::{
 };
 use muster_system::local_time;
 
-use super::{Drafts, ResultPage, ShownReview};
+use super::{PageState, ResultPage, ShownReview};
 use crate::{
     page::{PageContext, remedies},
     route::{Remedy, Route},
@@ -41,7 +41,7 @@ pub(super) fn describe_state(shown: ShownReview<'_>) -> String {
 /// Says that the result is a copy, a correction, incomplete or not yet sent.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
@@ -71,7 +71,11 @@ pub(super) fn ui(
 }
 
 /// Offers a file for the members who get a request to sign or a signature in no other way.
-pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+pub(super) fn draw_unsent(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    shown: ShownReview<'_>,
+) {
     let note =
         cx.synced_workspace().and_then(|it| delivery::describe_unsent_result(it, shown.review));
     let Some(DeliveryNote { headline, sentence, file: Some(file) }) = note else { return };

@@ -10,7 +10,7 @@ use muster_core::{
 };
 use muster_scoring::framework::Framework;
 
-use super::{Drafts, ResultPage, ShownReview, cards, editor, why};
+use super::{PageState, ResultPage, ShownReview, cards, editor, why};
 use crate::{
     page::{PageContext, memo::PageMemo},
     theme::{self, icon},
@@ -28,7 +28,7 @@ const REACH: f32 = 400.0;
 
 /// The unfolded dimension and question.
 #[derive(Debug, Default)]
-pub(super) struct QuestionsDraft {
+pub(super) struct QuestionsState {
     /// The review that the choices are for.
     review: Option<ReviewId>,
     dimension: Option<NodeId>,
@@ -41,7 +41,7 @@ pub(super) struct QuestionsDraft {
     ratings: PageMemo<(ReviewId, NodeId), Option<DimensionRatings>>,
 }
 
-impl QuestionsDraft {
+impl QuestionsState {
     /// Forgets the choices that were made for another review. A respondent begins at their own dimension.
     pub(super) fn follow(&mut self, shown: ShownReview<'_>) {
         if self.review != Some(shown.review.id) {
@@ -108,18 +108,18 @@ impl Columns {
 /// Draws the card of the unfolded dimension, if there is one.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
     let Some(synced) = cx.synced_workspace() else { return };
-    let unfolded = cx.drafts.page.questions.dimension.clone();
+    let unfolded = cx.page_state.page.questions.dimension.clone();
     editor::leave_folded_paragraphs(cx, unfolded.as_ref());
     let Some(dimension) = unfolded else { return };
-    let draft = &mut cx.drafts.page.questions;
+    let state = &mut cx.page_state.page.questions;
     let compute = || DimensionRatings::new(shown.workspace, shown.review, &page.brief, &dimension);
     let ratings =
-        draft.ratings.get_or_compute(synced, (shown.review.id, dimension.clone()), compute);
+        state.ratings.get_or_compute(synced, (shown.review.id, dimension.clone()), compute);
     let Some(ratings) = ratings.as_ref() else { return };
     ui.add_space(theme::XS);
     cards::compact_card(ui, |ui| {
@@ -132,7 +132,7 @@ pub(super) fn ui(
 
 fn draw_card(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     page: &ResultPage,
     ratings: &DimensionRatings,
 ) {
@@ -140,7 +140,7 @@ fn draw_card(
     let is_wide = area.width() > cards::MIN_TWO_COLUMN_WIDTH;
     let list_width = if is_wide { area.width() * LIST_SHARE } else { area.width() };
     let columns = Columns::new(ratings, list_width);
-    let chosen = cx.drafts.page.questions.question.as_ref();
+    let chosen = cx.page_state.page.questions.question.as_ref();
     let chosen = ratings.questions.iter().position(|it| Some(&it.question) == chosen);
     let chosen = chosen.unwrap_or(ratings.weakest);
     let mut details = Rect::NOTHING;
@@ -159,7 +159,7 @@ fn draw_card(
             let button =
                 ui.push_id(nth, |ui| draw_row(ui, row, &columns, (nth == chosen).into())).inner;
             if button.clicked() {
-                cx.drafts.page.questions.question = Some(row.question.clone());
+                cx.page_state.page.questions.question = Some(row.question.clone());
             }
             if nth != chosen {
                 continue;
@@ -185,7 +185,7 @@ fn draw_card(
         let line = Stroke::new(1.0, theme::colors(ui).line);
         ui.painter().vline(area.left() + list_width + theme::L, ui.min_rect().y_range(), line);
     }
-    if !ui.ctx().will_discard() && std::mem::take(&mut cx.drafts.page.questions.scrolls) {
+    if !ui.ctx().will_discard() && std::mem::take(&mut cx.page_state.page.questions.scrolls) {
         let top = area.top().max(chosen_row.bottom() - REACH);
         let bottom = ui.min_rect().bottom().min(top + REACH).max(details.bottom());
         let rect = Rect::from_x_y_ranges(area.x_range(), top..=bottom + theme::L);
@@ -273,7 +273,7 @@ fn draw_last_time(ui: &mut Ui, row: &QuestionRating) {
 
 fn draw_details(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     page: &ResultPage,
     row: &QuestionRating,
     dimension: &str,
@@ -287,7 +287,7 @@ fn draw_details(
             text::heading(ui, &row.title);
         });
         if Button::icon_only(icon::X, &tr!("why-close", title = dimension)).ui(ui).clicked() {
-            cx.drafts.page.questions.dimension = None;
+            cx.page_state.page.questions.dimension = None;
         }
     });
     draw_caption(ui, &row.level);
@@ -332,12 +332,12 @@ pub(super) fn draw_figures(ui: &mut Ui, all: &[PublishedFigures]) {
 /// Draws the notes on request only, because Result is shown in meetings.
 fn draw_notes(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     question: &NodeId,
 ) {
     let notes = brief::notes_on(shown.workspace, shown.review, question);
-    let unfolded = &mut cx.drafts.page.questions.notes_of;
+    let unfolded = &mut cx.page_state.page.questions.notes_of;
     unfolded.take_if(|it| it != question);
     if notes.is_empty() {
         return;

@@ -26,7 +26,7 @@ use muster_report::{
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     command::Effects,
     files,
@@ -59,7 +59,7 @@ enum ShareView {
 
 /// Chosen options, and the work on background threads.
 #[derive(Debug, Default)]
-pub struct ShareDraft {
+pub struct ShareState {
     /// `None` while the dialog is closed.
     view: Option<ShareView>,
     /// The decision that is being typed, with its review.
@@ -71,7 +71,7 @@ pub struct ShareDraft {
     options: ReportForm,
     preview: preview::PagePreview,
     package: package::PackageList,
-    plan_file: plan_file::PlanExportDraft,
+    plan_file: plan_file::PlanExportState,
     /// The dialog that chooses a template for slides: name of the file, and the template.
     template_dialog: Task<(String, Arc<SlideTemplate>), String>,
     /// The report that the user asked for. It waits until the names that they typed are saved.
@@ -89,34 +89,35 @@ pub struct ShareDraft {
 }
 
 /// Draws the dialog while it is open.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    cx.drafts.share.store_results();
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    cx.page_state.share.store_results();
     plan_file::save_chosen_file(cx);
     if let Some((case, mut chosen)) =
-        cx.drafts.share.choosing.take_if(|(_, task)| !task.poll().is_running())
+        cx.page_state.share.choosing.take_if(|(_, task)| !task.poll().is_running())
         && let Some(path) = chosen.take_value()
     {
-        cx.drafts.share.running_export = cx.run_quietly(ShareReport { file: Some(path), ..case });
+        cx.page_state.share.running_export =
+            cx.run_quietly(ShareReport { file: Some(path), ..case });
     }
-    let is_needed = cx.drafts.share.view.is_some() || cx.drafts.share.requested.is_some();
+    let is_needed = cx.page_state.share.view.is_some() || cx.page_state.share.requested.is_some();
     let input = if is_needed { report_input(cx) } else { None };
-    if let Some(input) = input.as_ref().filter(|_| cx.drafts.share.view.is_some()) {
+    if let Some(input) = input.as_ref().filter(|_| cx.page_state.share.view.is_some()) {
         let result =
             dialog::show(ui, tr!("results-share-dialog"), 644.0, |ui| draw_dialog(ui, cx, input));
         if result != DialogResult::Open {
             store_decision(cx);
-            cx.drafts.share.view = None;
+            cx.page_state.share.view = None;
         }
-    } else if let Some(Err(reason)) = cx.drafts.share.result.take() {
+    } else if let Some(Err(reason)) = cx.page_state.share.result.take() {
         cx.show_failure(Advice::new(tr!("report-not-saved"), reason));
     }
-    if let Some(input) = input.filter(|_| !cx.drafts.share.storing.is_running())
-        && let Some((form, mut naming)) = cx.drafts.share.requested.take()
+    if let Some(input) = input.filter(|_| !cx.page_state.share.storing.is_running())
+        && let Some((form, mut naming)) = cx.page_state.share.requested.take()
     {
         match naming.take() {
-            None if naming.is_running() => cx.drafts.share.requested = Some((form, naming)),
+            None if naming.is_running() => cx.page_state.share.requested = Some((form, naming)),
             Some(Err(failure)) => {
-                cx.drafts.share.result = Some(Err(files::describe_failure(&failure)));
+                cx.page_state.share.result = Some(Err(files::describe_failure(&failure)));
             }
             None | Some(Ok(_)) => start_export(ui, cx, &form, input),
         }
@@ -124,7 +125,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Returns the input of a report: the review whose findings the plan follows.
-fn report_input(cx: &PageContext<'_, Drafts>) -> Option<ReportInput> {
+fn report_input(cx: &PageContext<'_, PageState>) -> Option<ReportInput> {
     let (synced, shown) = cx.synced_workspace().zip(cx.review())?;
     let workspace = &synced.workspace;
     let review =
@@ -139,7 +140,11 @@ fn report_input(cx: &PageContext<'_, Drafts>) -> Option<ReportInput> {
 }
 
 /// Returns `Some` if the user closes the dialog.
-fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) -> Option<()> {
+fn draw_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    input: &ReportInput,
+) -> Option<()> {
     let mut is_closed = false;
     layout::title_with_controls(ui, tr!("results-share-dialog"), |ui| {
         is_closed = Button::icon_only(icon::X, tr!("results-share-close")).ui(ui).clicked();
@@ -152,7 +157,7 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
             area().id_salt("all").show(ui, |ui| {
                 draw_choices(ui, cx, input);
                 // A package's files are to be checked before it is saved.
-                if cx.drafts.share.options.kind == ReportKind::Package {
+                if cx.page_state.share.options.kind == ReportKind::Package {
                     draw_view(ui, cx, input);
                     draw_saving(ui, cx, input);
                 } else {
@@ -175,7 +180,7 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
         });
     });
     if is_narrow {
-        ui.scope(|ui| draw_export_state(ui, &cx.drafts.share, cx.effects));
+        ui.scope(|ui| draw_export_state(ui, &cx.page_state.share, cx.effects));
     }
     is_closed.then_some(())
 }
@@ -183,7 +188,7 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
 /// Draws the view above the message about the export. They share `size`, so that saving moves no button.
 fn draw_view_column(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     input: &ReportInput,
     size: Vec2,
 ) {
@@ -192,38 +197,38 @@ fn draw_view_column(
         &mut ui.new_child(UiBuilder::new().max_rect(rect).layout(Layout::top_down(Align::Min)));
     ScrollArea::vertical()
         .id_salt("view")
-        .max_height((size.y - cx.drafts.share.message_height).max(0.0))
+        .max_height((size.y - cx.page_state.share.message_height).max(0.0))
         .auto_shrink(false)
         .show(ui, |ui| draw_view(ui, cx, input));
-    let message = ui.scope(|ui| draw_export_state(ui, &cx.drafts.share, cx.effects));
+    let message = ui.scope(|ui| draw_export_state(ui, &cx.page_state.share, cx.effects));
     let height = message.response.rect.height();
-    if (height - cx.drafts.share.message_height).abs() > 1.0 {
-        cx.drafts.share.message_height = height;
+    if (height - cx.page_state.share.message_height).abs() > 1.0 {
+        cx.page_state.share.message_height = height;
         ui.ctx().request_repaint();
     }
 }
 
-fn draw_view(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) {
-    let draft = &mut cx.drafts.share;
-    if draft.view == Some(ShareView::Options) {
-        options::draw_version_choice(ui, &mut draft.options, input);
-        options::ui(ui, draft, input.data_dir.as_deref());
+fn draw_view(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInput) {
+    let state = &mut cx.page_state.share;
+    if state.view == Some(ShareView::Options) {
+        options::draw_version_choice(ui, &mut state.options, input);
+        options::ui(ui, state, input.data_dir.as_deref());
         layout::section(ui, tr!("plan-hand-out"), |ui| plan_file::ui(ui, cx));
-    } else if draft.options.kind == ReportKind::Package {
+    } else if state.options.kind == ReportKind::Package {
         package::ui(ui, cx, input);
     } else {
-        draft.preview.ui(ui, input, &draft.options);
+        state.preview.ui(ui, input, &state.options);
     }
 }
 
 /// Draws the missing names, the kinds of files, and the decision.
-fn draw_choices(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) {
+fn draw_choices(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInput) {
     // Closing the dialog saves the decision.
     if cx.workspace().is_some_and(names::are_saved) {
         dialog::mark_saved_text(ui);
     }
-    cx.drafts.share.missing_name = ui.scope(|ui| names::draw_fields(ui, cx)).inner;
-    let options = &mut cx.drafts.share.options;
+    cx.page_state.share.missing_name = ui.scope(|ui| names::draw_fields(ui, cx)).inner;
+    let options = &mut cx.page_state.share.options;
     for (kind, icon, title, subtitle) in [
         (ReportKind::Page, icon::FILE_TEXT, tr!("board-share-page"), tr!("board-share-page-about")),
         (
@@ -246,7 +251,7 @@ fn draw_choices(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInp
             options.set_kind(kind);
             if kind == ReportKind::Package {
                 // The user has to see its files before saving them.
-                cx.drafts.share.view = Some(ShareView::Preview);
+                cx.page_state.share.view = Some(ShareView::Preview);
             }
         }
     }
@@ -263,7 +268,7 @@ fn draw_choices(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInp
 }
 
 /// Draws the field for the decision, which is saved when the user leaves it.
-fn draw_decision(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) {
+fn draw_decision(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInput) {
     let review = &input.review;
     let stored = input
         .workspace
@@ -272,52 +277,57 @@ fn draw_decision(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportIn
         .get(&review.assessment)
         .and_then(|it| it.request(review.id))
         .filter(|it| it.is_current(local_time::local_day(cx.now)));
-    let typed =
-        cx.drafts.share.decision.as_ref().filter(|&&(id, _)| id == review.id).map(|(_, text)| text);
+    let typed = cx
+        .page_state
+        .share
+        .decision
+        .as_ref()
+        .filter(|&&(id, _)| id == review.id)
+        .map(|(_, text)| text);
     let mut text = typed.or(stored.map(|it| &it.text)).cloned().unwrap_or_default();
     let response = field::area(ui, tr!("brief-request"), "", 3, &mut text);
     if !DECISION_ROOM.holds(&text) {
         text::small(ui, &tr!("board-too-long", n = DECISION_ROOM.words));
     }
     if response.changed() {
-        cx.drafts.share.decision = Some((review.id, text));
+        cx.page_state.share.decision = Some((review.id, text));
     }
     if response.lost_focus() {
         store_decision(cx);
     }
 }
 
-fn prepare_decision(cx: &PageContext<'_, Drafts>) -> Option<Result<Changeset, String>> {
-    let (review, text) = cx.drafts.share.decision.clone()?;
+fn prepare_decision(cx: &PageContext<'_, PageState>) -> Option<Result<Changeset, String>> {
+    let (review, text) = cx.page_state.share.decision.clone()?;
     Some(cx.prepare(&RequestDecision { review, text }))
 }
 
-fn store_decision(cx: &mut PageContext<'_, Drafts>) {
+fn store_decision(cx: &mut PageContext<'_, PageState>) {
     match prepare_decision(cx) {
-        Some(Ok(changeset)) if changeset.is_empty() => cx.drafts.share.decision = None,
-        Some(Ok(changeset)) if !cx.drafts.share.storing.is_running() => {
-            cx.drafts.share.storing = cx.commit_task(changeset);
+        Some(Ok(changeset)) if changeset.is_empty() => cx.page_state.share.decision = None,
+        Some(Ok(changeset)) if !cx.page_state.share.storing.is_running() => {
+            cx.page_state.share.storing = cx.commit_task(changeset);
         }
         Some(_) | None => {}
     }
 }
 
 /// Draws the format, and the button that saves the file.
-fn draw_saving(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) {
+fn draw_saving(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInput) {
     let refusal = prepare_decision(cx).and_then(Result::err).or_else(|| {
-        let draft = &mut cx.drafts.share;
-        draft.package.contents(input, &draft.options).err()
+        let state = &mut cx.page_state.share;
+        state.package.contents(input, &state.options).err()
     });
-    let draft = &mut cx.drafts.share;
-    let has_options = draft.view == Some(ShareView::Options);
+    let state = &mut cx.page_state.share;
+    let has_options = state.view == Some(ShareView::Options);
     ui.horizontal(|ui| {
         let formats =
-            draft.options.kind.formats().iter().filter(|it| **it != ReportFormat::Markdown);
+            state.options.kind.formats().iter().filter(|it| **it != ReportFormat::Markdown);
         if !has_options {
             picker::one_of(
                 ui,
                 tr!("report-form-name"),
-                &mut draft.options.format,
+                &mut state.options.format,
                 formats.map(|it| (*it, it.short_name())),
             );
         }
@@ -328,44 +338,44 @@ fn draw_saving(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
         };
         layout::at_right(ui, |ui| {
             if Button::ghost(label).ui(ui).clicked() {
-                draft.view = Some(other);
-                if draft.options.kind == ReportKind::Record {
-                    draft.options.set_kind(ReportKind::Page);
+                state.view = Some(other);
+                if state.options.kind == ReportKind::Record {
+                    state.options.set_kind(ReportKind::Page);
                 }
             }
         });
     });
     let is_writing =
-        draft.running_export.is_running() || draft.requested.is_some() || draft.choosing.is_some();
-    let why_not = draft
+        state.running_export.is_running() || state.requested.is_some() || state.choosing.is_some();
+    let why_not = state
         .missing_name
         .or(refusal.as_deref())
         .or(is_writing.then_some(tr!("report-being-written")));
-    let label = match draft.options.kind {
+    let label = match state.options.kind {
         ReportKind::Page => tr!("board-share-page-save"),
         ReportKind::Slides => tr!("board-share-slides-save"),
         ReportKind::Report | ReportKind::ReportWithSites => tr!("board-share-report-save"),
         ReportKind::Package => tr!("package-save"),
         ReportKind::Record => tr!("report-record-save"),
     };
-    let is_saved = matches!(draft.result, Some(Ok(_)))
-        && draft.exported.as_ref() == Some(&draft.options)
-        && draft.decision.is_none();
+    let is_saved = matches!(state.result, Some(Ok(_)))
+        && state.exported.as_ref() == Some(&state.options)
+        && state.decision.is_none();
     let button = if is_saved { Button::secondary(label) } else { Button::primary(label) };
     ui.spacing_mut().interact_size.y = theme::FIELD;
     if button.wide().why_not(why_not).ui(ui).clicked() {
-        let form = draft.options.clone();
+        let form = state.options.clone();
         store_decision(cx);
-        cx.drafts.share.requested = Some((form, names::save_with_task(cx)));
+        cx.page_state.share.requested = Some((form, names::save_with_task(cx)));
     }
 }
 
-impl ShareDraft {
+impl ShareState {
     /// Opens the dialog, with the preview.
     pub fn open(&mut self) {
         self.view = Some(ShareView::Preview);
         self.options.version = None;
-        self.plan_file = plan_file::PlanExportDraft::default();
+        self.plan_file = plan_file::PlanExportState::default();
         self.options.set_kind(ReportKind::Page);
     }
 
@@ -391,11 +401,16 @@ impl ShareDraft {
 }
 
 /// Asks for the path of the report.
-fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &ReportForm, input: ReportInput) {
-    let package = match cx.drafts.share.package.contents(&input, form) {
+fn start_export(
+    ui: &Ui,
+    cx: &mut PageContext<'_, PageState>,
+    form: &ReportForm,
+    input: ReportInput,
+) {
+    let package = match cx.page_state.share.package.contents(&input, form) {
         Ok(package) => package,
         Err(reason) => {
-            cx.drafts.share.result = Some(Err(reason));
+            cx.page_state.share.result = Some(Err(reason));
             return;
         }
     };
@@ -403,17 +418,17 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &ReportForm, in
         ui.ctx(),
         &form.file_name(&input.workspace.workspace, &input.review, input.today),
     );
-    cx.drafts.share.result = None;
-    cx.drafts.share.exported = Some(form.clone());
-    cx.drafts.share.choosing = Some((ShareReport { package, ..input.into_case(form) }, path));
+    cx.page_state.share.result = None;
+    cx.page_state.share.exported = Some(form.clone());
+    cx.page_state.share.choosing = Some((ShareReport { package, ..input.into_case(form) }, path));
 }
 
-fn draw_export_state(ui: &mut Ui, draft: &ShareDraft, effects: &mut Effects) {
-    if draft.running_export.is_running() {
+fn draw_export_state(ui: &mut Ui, state: &ShareState, effects: &mut Effects) {
+    if state.running_export.is_running() {
         ui.horizontal_wrapped(|ui| feedback::waiting(ui, tr!("report-being-written")));
         ui.add_space(theme::XS);
     }
-    match &draft.result {
+    match &state.result {
         Some(Ok(outcome)) => {
             text::strong(ui, &outcome.headline);
             text::small(ui, &outcome.paragraph());

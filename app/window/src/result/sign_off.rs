@@ -12,7 +12,7 @@ use muster_model::{
     snapshot::signing::SignOffProgress,
 };
 
-use super::{Drafts, ShownReview};
+use super::{PageState, ShownReview};
 use crate::{
     command::Effect,
     page::{PageContext, cautions, next_step},
@@ -23,7 +23,7 @@ use data::{SignOffPanel, SignatoryRow};
 
 /// Input for the sign-off.
 #[derive(Debug, Default)]
-pub struct SignOffDraft {
+pub struct SignOffState {
     /// The signature with its note, while the dialog is open.
     signing: Option<SignOff>,
     /// Whether the members who can be asked to sign are listed.
@@ -31,7 +31,7 @@ pub struct SignOffDraft {
 }
 
 /// Draws the button that opens the dialog for signing.
-fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
     let why_not = cx.why_not(Permission::SignOff(shown.review.id));
     let button = Button::secondary(tr!("results-sign")).name(tr!("results-sign-name"));
     if button.why_not(why_not.as_deref()).ui(ui).clicked() {
@@ -41,19 +41,20 @@ fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview
 }
 
 /// Opens the dialog for signing the review shown.
-pub(crate) fn begin_signing(cx: &mut PageContext<'_, Drafts>) {
+pub(crate) fn begin_signing(cx: &mut PageContext<'_, PageState>) {
     if let Some(shown) = cx.shown() {
-        cx.drafts.page.dialog = None;
-        cx.drafts.page.sign_off.signing = Some(SignOff::suggested(shown.workspace, shown.review));
+        cx.page_state.page.dialog = None;
+        cx.page_state.page.sign_off.signing =
+            Some(SignOff::suggested(shown.workspace, shown.review));
     }
 }
 
 /// Draws the content of the dialog Signatures.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
     let panel = SignOffPanel::new(shown.workspace, shown.review);
     let review = shown.review.id;
     let read_only = cx.read_only();
-    let is_choosing = cx.drafts.page.sign_off.is_choosing;
+    let is_choosing = cx.page_state.page.sign_off.is_choosing;
     dialog::head(ui, tr!("results-signatures"), "");
     dialog::scrolled(ui, |ui| {
         draw_headline(ui, &panel);
@@ -64,7 +65,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
             }
             let ask = Button::secondary(tr!("results-ask-name")).selected(is_choosing);
             if panel.can_ask && read_only.is_none() && ask.ui(ui).clicked() {
-                cx.drafts.page.sign_off.is_choosing = !is_choosing;
+                cx.page_state.page.sign_off.is_choosing = !is_choosing;
             }
         });
         if is_choosing && panel.can_ask {
@@ -82,7 +83,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
     });
 }
 
-fn draw_fingerprint(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, code: &str) {
+fn draw_fingerprint(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, code: &str) {
     if code.is_empty() {
         return;
     }
@@ -113,7 +114,7 @@ fn draw_headline(ui: &mut Ui, panel: &SignOffPanel) {
 /// Draws a button for each member who can be asked to sign.
 fn draw_member_choice(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     review: ReviewId,
     panel: &SignOffPanel,
 ) {
@@ -136,7 +137,7 @@ fn draw_member_choice(
 /// Draws the signature of a member, or the request to sign.
 fn draw_member(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     review: ReviewId,
     row: &SignatoryRow,
 ) {
@@ -173,8 +174,12 @@ fn draw_member(
 }
 
 /// Draws the dialog for signing, while it is open.
-pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
-    let signing = cx.drafts.page.sign_off.signing.take();
+pub(super) fn draw_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    shown: ShownReview<'_>,
+) {
+    let signing = cx.page_state.page.sign_off.signing.take();
     let Some(mut signing) = signing.filter(|it| it.review == shown.review.id) else { return };
     let changeset = cx.prepare(&signing);
     let panel = SignOffPanel::new(shown.workspace, shown.review);
@@ -200,7 +205,7 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
         dialog::confirm(ui, sign.why_not(changeset.as_ref().err().map(String::as_str)))
     });
     match result {
-        dialog::DialogResult::Open => cx.drafts.page.sign_off.signing = Some(signing),
+        dialog::DialogResult::Open => cx.page_state.page.sign_off.signing = Some(signing),
         dialog::DialogResult::Dismissed | dialog::DialogResult::With(false) => {}
         // The note may have changed in this frame.
         dialog::DialogResult::With(true) => {

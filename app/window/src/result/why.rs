@@ -10,7 +10,7 @@ use muster_core::{
 use muster_model::{content::finding::FindingState, rights::Permission};
 use muster_sync::format::randomness::new_action_id;
 
-use super::{Drafts, ResultPage, ShownReview, cards, questions};
+use super::{PageState, ResultPage, ShownReview, cards, questions};
 use crate::{
     command::Effect,
     page::PageContext,
@@ -27,7 +27,7 @@ const BADGE_CHARACTERS: usize = 3;
 
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
@@ -85,7 +85,7 @@ fn draw_item(ui: &mut Ui, item: &ChecklistItem) {
 
 fn draw_steps(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
@@ -104,7 +104,7 @@ fn draw_steps(
             }
         });
         if is_pressed {
-            cx.drafts.page.questions.show_question(shown.framework, &step.question);
+            cx.page_state.page.questions.show_question(shown.framework, &step.question);
         }
     });
     list::shortened(ui, steps_heading, unrated, FIRST_STEPS, |ui, unrated| {
@@ -139,7 +139,7 @@ fn draw_step(ui: &mut Ui, step: &Step, draw_link: impl FnOnce(&mut Ui)) -> bool 
 /// Draws the state of the finding about `question`, or else a button that adds one.
 pub(super) fn draw_finding_link(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     page: &ResultPage,
     question: &NodeId,
     style: fn(&'static str) -> Button<'static>,
@@ -170,14 +170,14 @@ pub(super) fn draw_finding_link(
 }
 
 /// Shows `question` on `screen`.
-pub(super) fn go_to(cx: &mut PageContext<'_, Drafts>, screen: Screen, question: &NodeId) {
+pub(super) fn go_to(cx: &mut PageContext<'_, PageState>, screen: Screen, question: &NodeId) {
     cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
     cx.push_effect(Effect::Go(screen));
 }
 
 pub(super) fn draw_rate_link(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,
     question: &NodeId,
     title: &str,

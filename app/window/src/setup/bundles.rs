@@ -14,7 +14,7 @@ use muster_sync::{
     replica::BundleSummary,
 };
 
-use super::{Drafts, restore};
+use super::{PageState, restore};
 use crate::{
     page::PageContext,
     task::Task,
@@ -36,13 +36,13 @@ const DIALOG_WIDTH: f32 = 500.0;
 
 /// The dialog, while it is open.
 #[derive(Debug, Default)]
-pub struct BundleDraft {
+pub struct BundleState {
     stage: BundleStage,
     /// The file that is being opened, as long as it may be a backup of a workspace that isn't here.
     backup: Option<PathBuf>,
 }
 
-impl BundleDraft {
+impl BundleState {
     pub(crate) fn is_open(&self) -> bool {
         !matches!(self.stage, BundleStage::Closed)
     }
@@ -72,11 +72,11 @@ enum BundleStage {
 }
 
 /// Draws the dialog, whatever page is shown.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let stage = std::mem::take(&mut cx.drafts.bundles.stage);
-    cx.drafts.bundles.stage = match stage {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let stage = std::mem::take(&mut cx.page_state.bundles.stage);
+    cx.page_state.bundles.stage = match stage {
         BundleStage::Closed => {
-            cx.drafts.bundles.backup = None;
+            cx.page_state.bundles.backup = None;
             BundleStage::Closed
         }
         BundleStage::Packing(purpose, task) => export::draw_packing(ui, purpose, task),
@@ -96,25 +96,25 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     };
 }
 
-fn draw_not_joined(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) -> BundleStage {
+fn draw_not_joined(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) -> BundleStage {
     let result = dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("bundles-not-here"), tr!("bundles-not-here-remedy"));
         dialog::confirm(ui, Button::primary(tr!("welcome-restore")))
     });
     if result == DialogResult::With(true)
-        && let Some(path) = cx.drafts.bundles.backup.take()
+        && let Some(path) = cx.page_state.bundles.backup.take()
     {
         restore::open_backup(ui.ctx(), cx, path);
     }
     if result == DialogResult::Open { BundleStage::NotJoined } else { BundleStage::Closed }
 }
 
-fn draw_failure(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, problem: Advice) -> BundleStage {
+fn draw_failure(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, problem: Advice) -> BundleStage {
     let result = dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("bundles-cant"), "");
-        let offer = cx.drafts.bundles.backup.as_ref().map(|_| tr!("welcome-restore"));
+        let offer = cx.page_state.bundles.backup.as_ref().map(|_| tr!("welcome-restore"));
         if feedback::error_card(ui, &problem.headline, &problem.remedy, offer)
-            && let Some(path) = cx.drafts.bundles.backup.take()
+            && let Some(path) = cx.page_state.bundles.backup.take()
         {
             restore::open_backup(ui.ctx(), cx, path);
             return Some(());

@@ -12,7 +12,7 @@ use muster_core::{
 };
 use muster_sync::{node::state::SyncedWorkspace, transport::folder::FolderKind};
 
-use super::{Drafts, bundles, folders, safety};
+use super::{PageState, bundles, folders, safety};
 use crate::{
     command::{Effect, WindowCommand},
     page::{PageContext, rights::shown_safety},
@@ -37,7 +37,7 @@ const MAX_NOTES: usize = 20;
 
 /// State of the dialog.
 #[derive(Debug, Default)]
-pub struct ExchangeDraft {
+pub struct ExchangeState {
     is_open: bool,
     /// The dialog that takes its place for a moment.
     step: Option<Step>,
@@ -55,19 +55,19 @@ enum Step {
     ReplaceCode,
 }
 
-impl ExchangeDraft {
+impl ExchangeState {
     pub(crate) fn open(&mut self) {
         *self = Self { is_open: true, ..Self::default() };
     }
 }
 
 /// Draws the dialog while it is open. `why_not_sync` is set while an exchange is running.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, why_not_sync: Option<&str>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, why_not_sync: Option<&str>) {
     let Some(synced) = cx.synced_workspace() else { return };
-    if !cx.drafts.exchange.is_open || cx.drafts.safety.is_open() {
+    if !cx.page_state.exchange.is_open || cx.page_state.safety.is_open() {
         return;
     }
-    let Some(mut step) = cx.drafts.exchange.step.take() else {
+    let Some(mut step) = cx.page_state.exchange.step.take() else {
         return draw_overview(ui, cx, synced, why_not_sync);
     };
     let stays_open = match &mut step {
@@ -75,12 +75,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, why_not_sync: Option<&s
         Step::Folders(kind) => folders::draw_dialog(ui, cx, synced, *kind),
         Step::ReplaceCode => backup::confirm_replacement(ui, cx, synced),
     };
-    cx.drafts.exchange.step = stays_open.then_some(step);
+    cx.page_state.exchange.step = stays_open.then_some(step);
 }
 
 fn draw_overview(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     why_not_sync: Option<&str>,
 ) {
@@ -89,7 +89,7 @@ fn draw_overview(
     let result = dialog::show(ui, title, 530.0, |ui| {
         let close = |ui: &mut Ui| {
             if Button::icon_only(icon::X, tr!("shell-close")).ui(ui).clicked() {
-                cx.drafts.exchange.is_open = false;
+                cx.page_state.exchange.is_open = false;
             }
         };
         layout::row_with_controls(ui, close, |ui| text::title(ui, title));
@@ -112,16 +112,16 @@ fn draw_overview(
             layout::rule(ui);
             ui.spacing_mut().item_spacing.y = theme::S;
             draw_links(ui, cx);
-            if cx.drafts.exchange.shows_details {
+            if cx.page_state.exchange.shows_details {
                 draw_details(ui, cx, synced, why_not_sync);
             }
         });
-        if cx.drafts.exchange.address.is_empty() {
+        if cx.page_state.exchange.address.is_empty() {
             dialog::mark_saved_text(ui);
         }
-        (!cx.drafts.exchange.is_open).then_some(())
+        (!cx.page_state.exchange.is_open).then_some(())
     });
-    cx.drafts.exchange.is_open = result == DialogResult::Open;
+    cx.page_state.exchange.is_open = result == DialogResult::Open;
 }
 
 fn draw_agreement(ui: &mut Ui, synced: &SyncedWorkspace, agreement: &DeviceAgreement) {
@@ -163,7 +163,7 @@ pub fn urgency_icon(urgency: Urgency) -> Icon {
     }
 }
 
-fn draw_entry(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, entry: &StatusEntry) {
+fn draw_entry(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, entry: &StatusEntry) {
     let colors = theme::colors(ui);
     let is_warning = matches!(entry.urgency, Urgency::Failure | Urgency::Risk);
     ui.horizontal_top(|ui| {
@@ -176,31 +176,31 @@ fn draw_entry(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, entry: &StatusEntry
                 && Button::link(screen.go_title()).ui(ui).clicked()
             {
                 cx.push_effect(Effect::Go(screen));
-                cx.drafts.exchange.is_open = false;
+                cx.page_state.exchange.is_open = false;
             }
         });
     });
 }
 
-fn draw_links(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+fn draw_links(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing.x = theme::L;
         if Button::link(tr!("people-write-bundle")).ui(ui).clicked() {
-            cx.drafts.exchange.is_open = false;
+            cx.page_state.exchange.is_open = false;
             bundles::save_for(cx, None);
         }
         if Button::link(tr!("command-do-open-file")).why_not(cx.read_only()).ui(ui).clicked() {
-            cx.drafts.exchange.is_open = false;
+            cx.page_state.exchange.is_open = false;
             cx.route(Route::OpenFile);
         }
-        layout::fold_link(ui, tr!("people-details"), &mut cx.drafts.exchange.shows_details);
+        layout::fold_link(ui, tr!("people-details"), &mut cx.page_state.exchange.shows_details);
     });
 }
 
 /// Draws what only troubleshooting needs.
 fn draw_details(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     why_not_sync: Option<&str>,
 ) {
@@ -222,7 +222,8 @@ fn draw_details(
         if workspace.dispute().is_some()
             && Button::secondary(tr!("safety-show-dispute")).ui(ui).clicked()
         {
-            cx.drafts.exchange = ExchangeDraft { shows_dispute: true, ..ExchangeDraft::default() };
+            cx.page_state.exchange =
+                ExchangeState { shows_dispute: true, ..ExchangeState::default() };
         }
     });
     network::ui(ui, cx, sync);

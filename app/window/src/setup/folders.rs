@@ -26,7 +26,7 @@ use muster_sync::{
     transport::folder::{FolderKind, FolderProblem},
 };
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     bridge::requests::{ExchangeFolders, RemoveFolder},
     command::Effect,
@@ -46,7 +46,7 @@ const MAX_SKIPPED: usize = 20;
 
 /// Work on the folders of the workspace shown.
 #[derive(Debug, Default)]
-pub struct FoldersDraft {
+pub struct FoldersState {
     new_folder: Option<NewFolder>,
     /// Headline of the error about the last folder that was refused. The next attempt closes it.
     refusal: Option<String>,
@@ -69,7 +69,7 @@ enum AddStep {
     Adding(PathBuf, Task<Outcome<FolderAdded>>),
 }
 
-impl FoldersDraft {
+impl FoldersState {
     /// Returns a sentence about the work in progress, if there is any.
     pub fn progress(&self) -> Option<String> {
         match self.new_folder.as_ref().map(|it| &it.step) {
@@ -84,13 +84,13 @@ impl FoldersDraft {
 }
 
 /// Asks for a shared folder, and adds it to the workspace shown.
-pub fn choose_shared(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
+pub fn choose_shared(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
     choose(ctx, cx, FolderKind::Shared, None);
 }
 
 fn choose(
     ctx: &Context,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     kind: FolderKind,
     replaces: Option<PathBuf>,
 ) {
@@ -99,24 +99,25 @@ fn choose(
         FolderKind::Backup => tr!("people-folder-choose-backup"),
     };
     let step = AddStep::Choosing(files::open_folder_with(ctx, title, |it| Ok(it.to_owned())));
-    cx.drafts.folders.new_folder = Some(NewFolder { kind, replaces, step });
+    cx.page_state.folders.new_folder = Some(NewFolder { kind, replaces, step });
 }
 
 /// Reads and writes all folders of the workspace shown, if it has any. The result is shown as a message.
-pub fn exchange_now(cx: &mut PageContext<'_, Drafts>) {
+pub fn exchange_now(cx: &mut PageContext<'_, PageState>) {
     let Some(synced) = cx.synced_workspace() else { return };
     if !synced.sync.folders.is_empty() {
-        cx.drafts.folders.exchange = cx.call(ExchangeFolders { workspace: synced.workspace.id });
+        cx.page_state.folders.exchange =
+            cx.call(ExchangeFolders { workspace: synced.workspace.id });
     }
 }
 
 /// Adds a folder once it is chosen, and reports work that has ended.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
     let Some(synced) = cx.synced_workspace() else { return };
-    if let Some(new_folder) = cx.drafts.folders.new_folder.take() {
-        cx.drafts.folders.new_folder = continue_adding(cx, &synced.workspace, new_folder);
+    if let Some(new_folder) = cx.page_state.folders.new_folder.take() {
+        cx.page_state.folders.new_folder = continue_adding(cx, &synced.workspace, new_folder);
     }
-    match cx.drafts.folders.exchange.take() {
+    match cx.page_state.folders.exchange.take() {
         None => {}
         Some(Err(failure)) => cx.show_failure(failure),
         Some(Ok(summary)) => report_exchange(cx, &synced.sync.folders, &summary),
@@ -125,7 +126,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
 
 /// Takes the next step with `new_folder`. Returns it unless the work has ended.
 fn continue_adding(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     mut new_folder: NewFolder,
 ) -> Option<NewFolder> {
@@ -147,22 +148,22 @@ fn continue_adding(
                 return Some(new_folder);
             }
             let failure = task.take()?.err()?;
-            cx.drafts.folders.refusal = Some(failure.headline.clone());
+            cx.page_state.folders.refusal = Some(failure.headline.clone());
             cx.show_failure(failure);
             None
         }
     }
 }
 
-fn close_refusal(cx: &mut PageContext<'_, Drafts>) {
-    let Some(headline) = cx.drafts.folders.refusal.take() else { return };
+fn close_refusal(cx: &mut PageContext<'_, PageState>) {
+    let Some(headline) = cx.page_state.folders.refusal.take() else { return };
     let id = cx.state.toasts.all().find(|it| it.headline == headline).map(|it| it.id);
     cx.effects.extend(id.map(Effect::CloseToast));
 }
 
 /// Shows the problem of each folder, and the numbers of changes if any folder works.
 fn report_exchange(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     folders: &[FolderStatus],
     summary: &FolderSummary,
 ) {
@@ -196,13 +197,13 @@ pub fn folder_to_warn_of(synced: &SyncedWorkspace) -> Option<&FolderStatus> {
 }
 
 /// Explains the problem of a folder, or else its notice.
-fn describe_warning(cx: &PageContext<'_, Drafts>, status: &FolderStatus) -> Option<Advice> {
+fn describe_warning(cx: &PageContext<'_, PageState>, status: &FolderStatus) -> Option<Advice> {
     describe_problem(status)
         .or_else(|| folder::on_notice(&cx.synced_workspace()?.workspace, status))
 }
 
 /// Draws the problem of a folder across the top of the window, with the button that fixes it.
-pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &FolderStatus) {
+pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, status: &FolderStatus) {
     let Some(Advice { headline, remedy }) = describe_warning(cx, status) else { return };
     let fix = fix_label(cx, status);
     if feedback::alert(ui, &format!("{headline}. {remedy}"), fix) {
@@ -211,7 +212,7 @@ pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &Folde
 }
 
 /// Draws the problem of a folder, if it has one, with the button that fixes it.
-fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &FolderStatus) {
+fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, status: &FolderStatus) {
     let Some(Advice { headline, remedy }) = describe_warning(cx, status) else { return };
     if feedback::error_card(ui, &headline, &remedy, fix_label(cx, status)) {
         fix_problem(ui.ctx(), cx, status);
@@ -219,7 +220,7 @@ fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &FolderSt
 }
 
 /// Returns the label of the button that fixes the problem of a folder; `None` while it can't be pressed.
-fn fix_label(cx: &PageContext<'_, Drafts>, status: &FolderStatus) -> Option<&'static str> {
+fn fix_label(cx: &PageContext<'_, PageState>, status: &FolderStatus) -> Option<&'static str> {
     if why_not(cx).is_some() {
         None
     } else if status.problem.is_none() {
@@ -231,7 +232,7 @@ fn fix_label(cx: &PageContext<'_, Drafts>, status: &FolderStatus) -> Option<&'st
     }
 }
 
-fn fix_problem(ctx: &Context, cx: &mut PageContext<'_, Drafts>, status: &FolderStatus) {
+fn fix_problem(ctx: &Context, cx: &mut PageContext<'_, PageState>, status: &FolderStatus) {
     if matches!(status.problem, None | Some(FolderProblem::Missing)) {
         choose(ctx, cx, status.kind, Some(status.path.clone()));
     } else {
@@ -240,14 +241,14 @@ fn fix_problem(ctx: &Context, cx: &mut PageContext<'_, Drafts>, status: &FolderS
 }
 
 /// Returns the reason why the folders can't be changed now, if there is one.
-pub fn why_not(cx: &PageContext<'_, Drafts>) -> Option<String> {
-    cx.read_only().map(str::to_owned).or_else(|| cx.drafts.folders.progress())
+pub fn why_not(cx: &PageContext<'_, PageState>) -> Option<String> {
+    cx.read_only().map(str::to_owned).or_else(|| cx.page_state.folders.progress())
 }
 
 /// Draws the dialog with the folders of one kind. Returns whether it stays open.
 pub(super) fn draw_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     kind: FolderKind,
 ) -> bool {
@@ -263,7 +264,7 @@ pub(super) fn draw_dialog(
                 card(ui, |ui| draw_folder(ui, cx, synced, status));
             }
         });
-        if let Some(sentence) = cx.drafts.folders.progress() {
+        if let Some(sentence) = cx.page_state.folders.progress() {
             feedback::waiting(ui, &sentence);
         } else if kind == FolderKind::Backup
             && Button::link(tr!("safety-add-backup")).why_not(cx.read_only()).ui(ui).clicked()
@@ -277,7 +278,7 @@ pub(super) fn draw_dialog(
 
 fn draw_folder(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     status: &FolderStatus,
 ) {
@@ -321,7 +322,7 @@ fn draw_folder(
 /// Draws the link that moves a folder. A notice has its own button for that, so the link then keeps the folder.
 fn draw_move_link(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     status: &FolderStatus,
 ) {
@@ -336,7 +337,7 @@ fn draw_move_link(
     if status.notice.is_some() {
         let task = cx.run(AddFolder { workspace, path: path.clone(), kind, replaces: None });
         let step = AddStep::Adding(path, task);
-        cx.drafts.folders.new_folder = Some(NewFolder { kind, replaces: None, step });
+        cx.page_state.folders.new_folder = Some(NewFolder { kind, replaces: None, step });
     } else {
         choose(ui.ctx(), cx, kind, Some(path));
     }

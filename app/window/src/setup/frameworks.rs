@@ -17,7 +17,7 @@ use muster_core::{
 };
 use muster_scoring::framework::Framework;
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     page::PageContext,
     theme::{self, icon},
@@ -31,16 +31,16 @@ use data::{AnswerFormat, FrameworkPreview, PreviewLine};
 
 /// State of the dialog and of the import.
 #[derive(Debug, Default)]
-pub struct FrameworksDraft {
+pub struct FrameworksState {
     /// The framework whose questions are shown, if any.
     preview: Option<FrameworkPreview>,
     /// Dimensions and questions that are expanded in the preview.
     expanded: BTreeSet<NodeId>,
     /// Import of a framework.
-    pub import: import::ImportDraft,
+    pub import: import::ImportState,
 }
 
-impl FrameworksDraft {
+impl FrameworksState {
     /// Opens the dialog, with the first dimension of `framework` expanded.
     pub(super) fn show_questions(&mut self, framework: &Arc<Framework>) {
         let preview = FrameworkPreview::new(framework);
@@ -53,8 +53,8 @@ impl FrameworksDraft {
 const INDENT: f32 = 16.0;
 
 /// Draws the dialog while it is open.
-pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let Some(preview) = cx.drafts.frameworks.preview.take() else { return };
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let Some(preview) = cx.page_state.frameworks.preview.take() else { return };
     let result = dialog::show(ui, tr!("frameworks-look"), theme::PAGE, |ui| {
         dialog::head(ui, &preview.title, &preview.size);
         dialog::scrolled(ui, |ui| {
@@ -66,17 +66,17 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             if !preview.is_shipped {
                 draw_sharing(ui, cx, &preview.framework);
             }
-            draw_tree(ui, &mut cx.drafts.frameworks.expanded, &preview);
+            draw_tree(ui, &mut cx.page_state.frameworks.expanded, &preview);
         });
         dialog::only_button(ui, Button::secondary(tr!("shell-close")))
     });
     if result == DialogResult::Open {
-        cx.drafts.frameworks.preview = Some(preview);
+        cx.page_state.frameworks.preview = Some(preview);
     }
 }
 
 /// Draws the choice whether the other workspaces on this device are offered `framework`.
-fn draw_sharing(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, framework: &Framework) {
+fn draw_sharing(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, framework: &Framework) {
     let allowed = match library::Shareable::new(framework) {
         Ok(it) => it,
         Err(advice) => {

@@ -15,7 +15,7 @@ use muster_core::{
 use muster_sync::format::ticket::{Ticket, TicketError, TicketHeading};
 use muster_system::{input_files::decode_text, local_time};
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     command::Effect,
     files,
@@ -37,7 +37,7 @@ const MIN_TICKET: usize = 61;
 
 /// Input on Join.
 #[derive(Debug, Default)]
-pub struct JoinDraft {
+pub struct JoinPageState {
     /// Text pasted as the invitation.
     pub text: String,
     /// The file that is being read.
@@ -57,7 +57,7 @@ pub struct JoinDraft {
     joining: Task<Outcome<JoinState>>,
 }
 
-impl JoinDraft {
+impl JoinPageState {
     /// Returns whether the page has an invitation, or says why a file is none.
     pub(crate) fn has_content(&self) -> bool {
         !matches!(self.opening, Task::Idle) || !self.text.is_empty() || self.problem.is_some()
@@ -78,9 +78,9 @@ pub fn is_ticket(text: &str) -> bool {
 }
 
 /// Opens the workspace that was just joined.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
-    let Some(outcome) = cx.drafts.join.joining.take_value() else { return };
-    cx.drafts.join = JoinDraft::default();
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
+    let Some(outcome) = cx.page_state.join.joining.take_value() else { return };
+    cx.page_state.join = JoinPageState::default();
     cx.push_effect(Effect::Open(outcome.facts.workspace));
     if !outcome.warnings.is_empty() {
         cx.show_outcome(&outcome);
@@ -88,15 +88,15 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Draws Join.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     read_opened_file(ui.ctx(), cx);
     parse_text(cx);
-    if !cx.drafts.join.text.trim().is_empty() {
+    if !cx.page_state.join.text.trim().is_empty() {
         dialog::mark_unsaved_text(ui);
     }
-    let Some((ticket, invitation)) = cx.drafts.join.invitation.clone() else {
+    let Some((ticket, invitation)) = cx.page_state.join.invitation.clone() else {
         let head = PageHead { title: tr!("join-title"), subtitle: tr!("join-subtitle") };
-        return layout::plain_page(ui, WIDTH, &head, |ui| draw_field(ui, &mut cx.drafts.join));
+        return layout::plain_page(ui, WIDTH, &head, |ui| draw_field(ui, &mut cx.page_state.join));
     };
     let indent = layout::centring_indent(ui, WIDTH);
     let above = ui.available_height() * 0.08;
@@ -104,7 +104,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         ui.add_space(above);
         let here = cx.node_state.workspaces.get(&ticket.workspace).map(|it| &it.workspace);
         match here.filter(|it| {
-            it.me.is_some() && !it.is_provisional && !cx.drafts.join.joining.is_running()
+            it.me.is_some() && !it.is_provisional && !cx.page_state.join.joining.is_running()
         }) {
             Some(workspace) => {
                 feedback::note_card(
@@ -120,25 +120,25 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
         ui.add_space(theme::S);
         if Button::link(tr!("join-other-ticket")).ui(ui).clicked() {
-            cx.drafts.join = JoinDraft::default();
+            cx.page_state.join = JoinPageState::default();
         }
     });
 }
 
 /// Reads the file that the user has chosen. Muster's other files are opened as if they were dropped.
-fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>) {
-    if let Some(Ok(path)) = cx.drafts.join.choosing.take() {
+fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_, PageState>) {
+    if let Some(Ok(path)) = cx.page_state.join.choosing.take() {
         let content = OpenedFile::recognise(&path);
         if content.is_own() || content == OpenedFile::Replies {
             cx.route(Route::ReadFile(path));
         } else {
-            cx.drafts.join.opening = files::read_dropped(ctx, path);
+            cx.page_state.join.opening = files::read_dropped(ctx, path);
         }
     }
-    match cx.drafts.join.opening.take() {
+    match cx.page_state.join.opening.take() {
         Some(Ok(file)) => {
             let (text, _) = decode_text(&file.bytes);
-            cx.drafts.join.text =
+            cx.page_state.join.text =
                 text.chars().filter(|it| *it != '\r').take(Ticket::MAX_TEXT).collect();
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, tr!("join-other-file"))),
@@ -147,44 +147,44 @@ fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Reads the invitation in the text, if that has changed.
-fn parse_text(cx: &mut PageContext<'_, Drafts>) {
+fn parse_text(cx: &mut PageContext<'_, PageState>) {
     let context = CaseContext { node_state: cx.node_state, workspace: None, now: cx.now };
-    let draft = &mut cx.drafts.join;
-    if draft.text == draft.parsed_text {
+    let state = &mut cx.page_state.join;
+    if state.text == state.parsed_text {
         return;
     }
-    draft.parsed_text.clone_from(&draft.text);
-    draft.invitation = None;
-    draft.problem = None;
-    draft.joining = Task::Idle;
-    match parse_ticket(&draft.text).and_then(|it| check_expiry(&it, context).map(|()| it)) {
+    state.parsed_text.clone_from(&state.text);
+    state.invitation = None;
+    state.problem = None;
+    state.joining = Task::Idle;
+    match parse_ticket(&state.text).and_then(|it| check_expiry(&it, context).map(|()| it)) {
         Ok(ticket) => {
-            draft.me.clear();
-            draft.is_someone_else = false;
+            state.me.clear();
+            state.is_someone_else = false;
             let card = InvitationCard::new(&ticket);
-            draft.invitation = Some((ticket, card));
+            state.invitation = Some((ticket, card));
         }
-        Err(_) if draft.text.trim().is_empty() => {}
-        Err(advice) => draft.problem = Some(advice),
+        Err(_) if state.text.trim().is_empty() => {}
+        Err(advice) => state.problem = Some(advice),
     }
 }
 
 /// Draws the field for the invitation. It gives way to the card as soon as it contains one.
-fn draw_field(ui: &mut Ui, draft: &mut JoinDraft) {
+fn draw_field(ui: &mut Ui, state: &mut JoinPageState) {
     form::begin(ui, "ticket");
     egui::ScrollArea::vertical().max_height(160.0).show(ui, |ui| {
-        field::pasted(ui, tr!("join-ticket"), tr!("join-ticket-hint"), 3, &mut draft.text);
+        field::pasted(ui, tr!("join-ticket"), tr!("join-ticket-hint"), 3, &mut state.text);
     });
-    feedback::failure(ui, draft.problem.as_ref());
+    feedback::failure(ui, state.problem.as_ref());
     ui.add_space(theme::XS);
     if Button::secondary(tr!("join-open-file")).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
-        draft.choosing = files::open_with(ui.ctx(), tr!("join-open-title"), |it| Ok(it.to_owned()));
+        state.choosing = files::open_with(ui.ctx(), tr!("join-open-title"), |it| Ok(it.to_owned()));
     }
 }
 
 fn draw_card(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     ticket: Ticket,
     invitation: &InvitationCard,
 ) {
@@ -193,26 +193,26 @@ fn draw_card(
     let past_due = describe_past_due(&ticket, local_time::local_day(cx.now));
     text::optional(ui, text::strong, &past_due.unwrap_or_default());
     form::begin(ui, "names");
-    let draft = &mut cx.drafts.join;
-    draw_promise(ui, invitation, &mut draft.shows_full_promise);
+    let state = &mut cx.page_state.join;
+    draw_promise(ui, invitation, &mut state.shows_full_promise);
     if !ticket.hosts.is_empty() || ticket.folder.is_some() {
-        draft.background.ui(ui, cx.state.background);
+        state.background.ui(ui, cx.state.background);
     }
-    feedback::failure(ui, draft.joining.error());
+    feedback::failure(ui, state.joining.error());
     ui.add_space(theme::S);
-    let joining = draft.joining.is_running().then_some(tr!("join-joining"));
+    let joining = state.joining.is_running().then_some(tr!("join-joining"));
     let why_not = cx.state.read_only.as_deref().or(joining);
-    let name = if draft.is_someone_else {
-        ask_for_name(ui, draft, &ticket.heading, why_not)
+    let name = if state.is_someone_else {
+        ask_for_name(ui, state, &ticket.heading, why_not)
     } else {
-        ask_who(ui, draft, &ticket.heading.invitee, why_not)
+        ask_who(ui, state, &ticket.heading.invitee, why_not)
     };
     if let Some(name) = name {
         let device = cx.state.settings.device_name();
         let places = cx.state.location.cloud_search.clone();
         cx.remember_names(&name, &device);
-        cx.effects.extend(cx.drafts.join.background.confirm());
-        cx.drafts.join.joining =
+        cx.effects.extend(cx.page_state.join.background.confirm());
+        cx.page_state.join.joining =
             cx.run_quietly(Join { ticket, name: Some(name), device, folder: None, places });
     }
 }
@@ -220,12 +220,12 @@ fn draw_card(
 /// Returns the name `invitee` once the user says that it is theirs.
 fn ask_who(
     ui: &mut Ui,
-    draft: &mut JoinDraft,
+    state: &mut JoinPageState,
     invitee: &str,
     why_not: Option<&str>,
 ) -> Option<String> {
     ui.columns_const(|[left, right]| {
-        draft.is_someone_else =
+        state.is_someone_else =
             Button::secondary(tr!("join-someone-else")).large().wide().ui(left).clicked();
         let label = tr!("join-i-am", name = invitee);
         Button::primary(&label)
@@ -241,7 +241,7 @@ fn ask_who(
 /// Returns the name of a user who isn't the invited person, once they ask to join. They can't act for a member.
 fn ask_for_name(
     ui: &mut Ui,
-    draft: &mut JoinDraft,
+    state: &mut JoinPageState,
     heading: &TicketHeading,
     why_not: Option<&str>,
 ) -> Option<String> {
@@ -251,15 +251,15 @@ fn ask_for_name(
         text::body(ui, &tr!("join-own-invitation", invitee = invitee, name = inviter));
     } else {
         form::begin(ui, "other name");
-        field::field(ui, tr!("join-me"), tr!("join-me-hint"), &mut draft.me);
+        field::field(ui, tr!("join-me"), tr!("join-me-hint"), &mut state.me);
         text::small(ui, &tr!("join-other-name", invitee = invitee, name = inviter));
-        let typed = draft.me.trim();
+        let typed = state.me.trim();
         let why_not = why_not.or(typed.is_empty().then_some(tr!("join-name-first")));
         if Button::primary(tr!("join-join")).large().wide().why_not(why_not).ui(ui).clicked() {
             name = Some(typed.to_owned());
         }
     }
-    draft.is_someone_else = !Button::link(tr!("join-back")).ui(ui).clicked();
+    state.is_someone_else = !Button::link(tr!("join-back")).ui(ui).clicked();
     name
 }
 

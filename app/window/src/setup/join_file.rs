@@ -14,7 +14,7 @@ use muster_sync::{
     node::command::{JoinDecision, JoinFile},
 };
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     bridge::requests::AnswerRequestFile,
     command::Effect,
@@ -35,11 +35,11 @@ const WIDTH: f32 = 500.0;
 
 /// The dialog, while it is open.
 #[derive(Debug, Default)]
-pub struct JoinFileDraft {
+pub struct JoinFileState {
     stage: JoinFileStage,
 }
 
-impl JoinFileDraft {
+impl JoinFileState {
     pub(crate) fn is_open(&self) -> bool {
         !matches!(self.stage, JoinFileStage::Closed)
     }
@@ -68,8 +68,8 @@ struct FinishedFile {
 }
 
 /// Answers the request file at `path`.
-pub fn answer_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
-    cx.drafts.join_file.stage =
+pub fn answer_dropped(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
+    cx.page_state.join_file.stage =
         JoinFileStage::Opening(Task::spawn(ctx.clone(), move || Some(read_request(&path))));
 }
 
@@ -79,7 +79,7 @@ fn read_request(path: &Path) -> Result<FileContent, String> {
 
 /// Answers the request in a file with the content `bytes`.
 fn answer_request(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     bytes: Vec<u8>,
     decision: JoinDecision,
 ) -> JoinFileStage {
@@ -88,8 +88,8 @@ fn answer_request(
 }
 
 /// Draws the dialog, whatever page is shown.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let next = match std::mem::take(&mut cx.drafts.join_file.stage) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let next = match std::mem::take(&mut cx.page_state.join_file.stage) {
         JoinFileStage::Closed => return,
         JoinFileStage::Opening(mut it) => match it.take() {
             None if it.is_running() => JoinFileStage::Opening(it),
@@ -100,7 +100,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         JoinFileStage::Working(request, task) => draw_progress(ui, cx, request, task),
         JoinFileStage::Finished(finished) => draw_finished(ui, cx, finished),
     };
-    cx.drafts.join_file.stage = next;
+    cx.page_state.join_file.stage = next;
 }
 
 fn finish(request: Vec<u8>, result: Result<JoinFile, Advice>) -> JoinFileStage {
@@ -109,7 +109,7 @@ fn finish(request: Vec<u8>, result: Result<JoinFile, Advice>) -> JoinFileStage {
 
 fn draw_progress(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     request: Vec<u8>,
     mut task: Task<JoinFile>,
 ) -> JoinFileStage {
@@ -140,7 +140,7 @@ fn draw_progress(
 
 fn draw_finished(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     mut finished: FinishedFile,
 ) -> JoinFileStage {
     let FinishedFile { request, result, saving } = &mut finished;
@@ -184,7 +184,7 @@ fn draw_finished(
 }
 
 /// Says what became of the request. Returns the reason why the user can't accept it, if there is one.
-fn draw_file(ui: &mut Ui, cx: &PageContext<'_, Drafts>, file: &JoinFile) -> Option<String> {
+fn draw_file(ui: &mut Ui, cx: &PageContext<'_, PageState>, file: &JoinFile) -> Option<String> {
     let workspace = &cx.node_state.workspaces.get(&file.workspace)?.workspace;
     if file.bytes.is_some() {
         let sentence = if file.has_reply {

@@ -28,7 +28,7 @@ use muster_scoring::{answer::setting::Setting, framework::shipped_frameworks};
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     command::Effect,
     page::{PageContext, cautions, remedies, rights},
@@ -56,7 +56,7 @@ const FIELD_WIDTH: f32 = 320.0;
 
 /// Input on New review.
 #[derive(Debug, Default)]
-pub struct NewReviewDraft {
+pub struct NewReviewState {
     /// Choices that differ from the defaults.
     forms: BTreeMap<WorkspaceId, NewReviewForm>,
     opening: Option<Opening>,
@@ -81,7 +81,7 @@ struct Opening {
     commit: Task<Committed>,
 }
 
-impl NewReviewDraft {
+impl NewReviewState {
     fn is_opening(&self) -> bool {
         self.opening.as_ref().is_some_and(|it| it.commit.is_running())
     }
@@ -113,7 +113,7 @@ pub fn preload_frameworks() {
 }
 
 /// Opens a review of the default framework with all defaults in the workspace shown. The page doesn't change.
-pub fn open_default(cx: &mut PageContext<'_, Drafts>, questions: QuestionSet) {
+pub fn open_default(cx: &mut PageContext<'_, PageState>, questions: QuestionSet) {
     let Some((workspace, framework)) = cx.workspace().zip(defaults::framework()) else { return };
     let assessment = defaults::new_assessment(workspace, framework, questions);
     let mut review = defaults::review(workspace, assessment, local_time::local_day(cx.now));
@@ -125,21 +125,21 @@ pub fn open_default(cx: &mut PageContext<'_, Drafts>, questions: QuestionSet) {
 /// Starts the review after the one shown, with the defaults. `baselines` replace those of the last review.
 ///
 /// The page is shown instead if there is something to read first.
-pub fn start_next(cx: &mut PageContext<'_, Drafts>, baselines: Option<BTreeSet<Name>>) {
+pub fn start_next(cx: &mut PageContext<'_, PageState>, baselines: Option<BTreeSet<Name>>) {
     let Some(shown) = cx.shown() else { return };
     let workspace = shown.workspace;
     let Some(site) = workspace.assessments.get(&shown.review.assessment) else { return };
-    if cx.drafts.new_review.is_opening() {
+    if cx.page_state.new_review.is_opening() {
         return;
     }
     let site = workspace.latest_in_series(site);
     let Some(start) = defaults::start_at_once(&cx.intent_context(workspace), site) else {
-        let form = cx.drafts.new_review.form(workspace);
+        let form = cx.page_state.new_review.form(workspace);
         form.choose_site(workspace, site);
         form.baselines = baselines;
         return cx.push_effect(Effect::Go(Screen::NewReview));
     };
-    cx.drafts.new_review.opening = Some(Opening {
+    cx.page_state.new_review.opening = Some(Opening {
         workspace: workspace.id,
         screen: cx.state.screen,
         baselines,
@@ -149,13 +149,13 @@ pub fn start_next(cx: &mut PageContext<'_, Drafts>, baselines: Option<BTreeSet<N
 }
 
 /// Draws New review.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let Some(workspace) = cx.workspace() else { return };
     cx.shared.packs.update(ui.ctx(), cx.state.library_folders());
     let available = cx.shared.packs.all();
     let today = local_time::local_day(cx.now);
     let page =
-        NewReviewPage::new(workspace, &available, cx.drafts.new_review.form(workspace), today);
+        NewReviewPage::new(workspace, &available, cx.page_state.new_review.form(workspace), today);
     let last = data::last_review(workspace);
     let title = tr!("new-review-first");
     let page = match (cx.why_not(Permission::OpenReview), page) {
@@ -167,7 +167,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     } else {
         Err(tr!("new-review-due-wrong").to_owned())
     };
-    let shows_more = cx.drafts.new_review.form(workspace).shows_more;
+    let shows_more = cx.page_state.new_review.form(workspace).shows_more;
     let indent = layout::centring_indent(ui, WIDTH);
     let estimate = page.intent.estimate_to_continue(workspace);
     if let Some(estimate) = estimate.filter(|_| !shows_more) {
@@ -175,7 +175,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             draw_estimate(ui, cx, workspace, estimate);
         });
     }
-    let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
+    let content = |ui: &mut Ui, cx: &mut PageContext<'_, PageState>| {
         layout::indented_column(ui, WIDTH, indent, |ui| {
             ui.add_space(theme::L);
             ui.vertical_centered(|ui| status::centred_title(ui, title));
@@ -187,7 +187,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             if last.is_none() && !shows_more {
                 choices::draw_frameworks(ui, cx, workspace, &page);
             } else {
-                draw_summary(ui, cx.drafts.new_review.form(workspace), &page);
+                draw_summary(ui, cx.page_state.new_review.form(workspace), &page);
             }
             cautions::draw_lines(
                 ui,
@@ -216,7 +216,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 /// Offers to continue `estimate`, which takes the place of a new review of its site.
 fn draw_estimate(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     estimate: &Review,
 ) {
@@ -234,7 +234,7 @@ fn draw_estimate(
             cx.route(Route::Remedy(Remedy::AllQuestions, estimate.id));
         }
         if Button::ghost(tr!("new-review-options")).ui(ui).clicked() {
-            cx.drafts.new_review.form(workspace).shows_more = true;
+            cx.page_state.new_review.form(workspace).shows_more = true;
         }
     });
 }
@@ -271,14 +271,14 @@ fn draw_summary(ui: &mut Ui, form: &mut NewReviewForm, page: &NewReviewPage) {
 /// Draws the buttons, and the reason why the review can't be started.
 fn draw_buttons(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     changeset: &Result<Changeset, String>,
 ) {
-    let is_opening = cx.drafts.new_review.is_opening();
+    let is_opening = cx.page_state.new_review.is_opening();
     let problem = changeset.as_ref().err().map(String::as_str);
     let why_not = if is_opening { Some(tr!("new-review-being-opened")) } else { problem };
-    let form = cx.drafts.new_review.form(workspace);
+    let form = cx.page_state.new_review.form(workspace);
     let start = Button::primary(tr!("new-review-open")).why_not(why_not);
     let (start, more) = if form.shows_more {
         (start, tr!("new-review-less"))
@@ -288,7 +288,7 @@ fn draw_buttons(
     let starts = start.ui(ui).clicked();
     form.shows_more ^= Button::ghost(more).ui(ui).clicked();
     if rights::may_import_review(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
-        let chosen = cx.drafts.new_review.form(workspace).framework;
+        let chosen = cx.page_state.new_review.form(workspace).framework;
         cx.route(Route::ChooseEarlierReview(chosen));
     }
     if is_opening {
@@ -299,10 +299,10 @@ fn draw_buttons(
         remedies::draw_links(ui, cx, &[Remedy::AllQuestions]);
     }
     if starts && let Ok(changeset) = changeset {
-        cx.drafts.new_review.opening = Some(Opening {
+        cx.page_state.new_review.opening = Some(Opening {
             workspace: workspace.id,
             screen: Screen::NewReview,
-            baselines: cx.drafts.new_review.form(workspace).baselines.clone(),
+            baselines: cx.page_state.new_review.form(workspace).baselines.clone(),
             remark: "",
             commit: cx.commit_task(changeset.clone()),
         });
@@ -310,16 +310,16 @@ fn draw_buttons(
 }
 
 /// Reports when the review is open. Called in every frame.
-pub fn continue_opening(cx: &mut PageContext<'_, Drafts>) {
-    let Some(mut opening) = cx.drafts.new_review.opening.take() else { return };
+pub fn continue_opening(cx: &mut PageContext<'_, PageState>) {
+    let Some(mut opening) = cx.page_state.new_review.opening.take() else { return };
     match opening.commit.take() {
-        None => cx.drafts.new_review.opening = Some(opening),
+        None => cx.page_state.new_review.opening = Some(opening),
         Some(Err(error)) => {
             let headline = tr!("new-review-not-opened", why = &error.headline);
             cx.show_failure(Advice::new(headline, error.remedy));
         }
         Some(Ok(committed)) => {
-            cx.drafts.new_review.forms.remove(&opening.workspace);
+            cx.page_state.new_review.forms.remove(&opening.workspace);
             if let Some(synced) = cx.node_state.workspaces.get(&opening.workspace)
                 && let Some(id) = defaults::opened_review(&synced.workspace, &committed.envelopes)
             {
@@ -331,7 +331,7 @@ pub fn continue_opening(cx: &mut PageContext<'_, Drafts>) {
 
 /// Applies the chosen questions to a review of an existing assessment, and shows the review unless the user has moved on.
 fn finish_opening(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     id: ReviewId,
     opening: Opening,
@@ -346,7 +346,7 @@ fn finish_opening(
         cx.commit_in(workspace.id, &RemoveReview { review });
     }
     if cx.state.workspace == Some(workspace.id) && cx.state.screen == opening.screen {
-        let asks_others = std::mem::take(&mut cx.drafts.new_review.asks_others);
+        let asks_others = std::mem::take(&mut cx.page_state.new_review.asks_others);
         let next =
             if workspace.is_alone() && !asks_others { Screen::Answer } else { Screen::Collect };
         cx.push_effect(Effect::ShowReview(id));

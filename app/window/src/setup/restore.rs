@@ -26,7 +26,7 @@ use crate::{
     page::PageContext,
     route::Route,
     setup::{
-        Drafts,
+        PageState,
         bundles::data::{LockedBundle, read_bundle_file},
     },
     task::Task,
@@ -40,7 +40,7 @@ use crate::{
 
 /// Input of the dialog.
 #[derive(Debug, Default)]
-pub struct RestoreDraft {
+pub struct RestoreState {
     opening: Task<Backup, String>,
     /// The chosen backup, or the reason why it can't be read.
     backup: Option<Result<Backup, String>>,
@@ -64,7 +64,7 @@ enum Backup {
     ThisDevice(WorkspaceId),
 }
 
-impl RestoreDraft {
+impl RestoreState {
     fn parse_address(&self) -> Result<DeviceAddress, String> {
         match self.address.trim() {
             "" => Err(tr!("welcome-restore-choose-first").to_owned()),
@@ -115,27 +115,28 @@ fn has_passphrase(bundle: &LockedBundle) -> bool {
 }
 
 /// Draws the button that opens the dialog.
-pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let button = Button::ghost(tr!("welcome-restore")).icon(icon::LIFE_BUOY);
     if button.why_not(cx.state.read_only.as_deref()).ui(ui).clicked() {
-        cx.drafts.restore = Some(RestoreDraft::default());
+        cx.page_state.restore = Some(RestoreState::default());
     }
 }
 
 /// Opens the dialog for the workspace at `path`, which the keychain doesn't open.
-pub(crate) fn open_for_locked(cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
+pub(crate) fn open_for_locked(cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     let backup = Some(Ok(Backup::Folder(path)));
-    cx.drafts.restore = Some(RestoreDraft { backup, is_locked: true, ..RestoreDraft::default() });
+    cx.page_state.restore =
+        Some(RestoreState { backup, is_locked: true, ..RestoreState::default() });
 }
 
 /// Opens the dialog for the workspace shown.
-pub(super) fn open_for_shown(cx: &mut PageContext<'_, Drafts>) {
+pub(super) fn open_for_shown(cx: &mut PageContext<'_, PageState>) {
     let backup = cx.state.workspace.map(|it| Ok(Backup::ThisDevice(it)));
-    cx.drafts.restore = Some(RestoreDraft { backup, ..RestoreDraft::default() });
+    cx.page_state.restore = Some(RestoreState { backup, ..RestoreState::default() });
 }
 
 /// Opens the dialog with the backup at `path`, which is a folder or a bundle.
-pub(crate) fn open_backup(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
+pub(crate) fn open_backup(ctx: &egui::Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     let opening = Task::spawn(ctx.clone(), move || {
         Some(if path.is_dir() {
             Ok(Backup::Folder(path))
@@ -143,38 +144,38 @@ pub(crate) fn open_backup(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>,
             read_bundle_file(&path).map(Backup::Bundle)
         })
     });
-    cx.drafts.restore = Some(RestoreDraft { opening, ..RestoreDraft::default() });
+    cx.page_state.restore = Some(RestoreState { opening, ..RestoreState::default() });
 }
 
 /// Draws the dialog, if it is open.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let Some(draft) = &mut cx.drafts.restore else { return };
-    draft.backup = draft.opening.take().or(draft.backup.take());
-    let request = &cx.drafts.welcome.restoring;
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let Some(state) = &mut cx.page_state.restore else { return };
+    state.backup = state.opening.take().or(state.backup.take());
+    let request = &cx.page_state.welcome.restoring;
     let result = dialog::show(ui, tr!("welcome-restore"), 540.0, |ui| {
-        let is_here = matches!(draft.backup, Some(Ok(Backup::ThisDevice(_))));
+        let is_here = matches!(state.backup, Some(Ok(Backup::ThisDevice(_))));
         if is_here {
             dialog::head(ui, tr!("welcome-restore"), tr!("people-recover-means"));
-        } else if draft.is_locked {
+        } else if state.is_locked {
             dialog::head(ui, tr!("welcome-restore"), tr!("safety-keychain-enter-about"));
         } else {
             dialog::head(ui, tr!("welcome-restore"), tr!("welcome-restore-about"));
         }
-        field::field(ui, tr!("people-code"), tr!("people-code-hint"), &mut draft.code);
+        field::field(ui, tr!("people-code"), tr!("people-code-hint"), &mut state.code);
         if !is_here {
-            if !draft.is_locked {
+            if !state.is_locked {
                 ui.add_space(theme::XS);
-                draw_source(ui, draft);
+                draw_source(ui, state);
             }
             let hint = tr!("welcome-restore-owner-hint");
-            field::field(ui, tr!("welcome-restore-owner"), hint, &mut draft.owner);
+            field::field(ui, tr!("welcome-restore-owner"), hint, &mut state.owner);
         } else if Button::link(tr!("continue-no-code")).ui(ui).clicked() {
             cx.effects.push(Effect::Route(Route::ContinueWorkspace));
             return Some(false);
         }
-        draw_confirmations(ui, draft, request.error());
-        let problem = draft.check().err();
-        if let Some(problem) = problem.as_ref().filter(|_| !draft.code.trim().is_empty()) {
+        draw_confirmations(ui, state, request.error());
+        let problem = state.check().err();
+        if let Some(problem) = problem.as_ref().filter(|_| !state.code.trim().is_empty()) {
             text::small(ui, problem);
         }
         feedback::failure(ui, request.error());
@@ -183,43 +184,43 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             feedback::waiting(ui, sentence);
         }
         let restore = Button::primary(tr!("welcome-restore-button"));
-        let unnamed = (!is_here && !draft.is_locked && draft.owner.trim().is_empty())
+        let unnamed = (!is_here && !state.is_locked && state.owner.trim().is_empty())
             .then_some(tr!("join-name-first"));
         dialog::confirm(ui, restore.why_not(waiting.or(problem.as_deref()).or(unnamed)))
     });
     match result {
         DialogResult::Open => {}
         DialogResult::With(true) => {
-            if let Some(request) = draft.to_request(cx.state.settings.device_name()) {
-                cx.drafts.welcome.restoring = cx.run_quietly(Restore(request));
+            if let Some(request) = state.to_request(cx.state.settings.device_name()) {
+                cx.page_state.welcome.restoring = cx.run_quietly(Restore(request));
             }
         }
         DialogResult::Dismissed | DialogResult::With(false) => {
-            cx.drafts.restore = None;
+            cx.page_state.restore = None;
             // The dialog has shown a failure already.
-            drop(cx.drafts.welcome.restoring.take());
+            drop(cx.page_state.welcome.restoring.take());
         }
     }
 }
 
 /// Draws the ticks that `failure` calls for, and those that the user has set.
-fn draw_confirmations(ui: &mut Ui, draft: &mut RestoreDraft, failure: Option<&Advice>) {
-    if (draft.allows_old_code || failure.is_some_and(is_about_old_code))
-        && let Some(is_on) = field::tick(ui, tr!("welcome-restore-old-code"), draft.allows_old_code)
+fn draw_confirmations(ui: &mut Ui, state: &mut RestoreState, failure: Option<&Advice>) {
+    if (state.allows_old_code || failure.is_some_and(is_about_old_code))
+        && let Some(is_on) = field::tick(ui, tr!("welcome-restore-old-code"), state.allows_old_code)
     {
-        draft.allows_old_code = is_on;
+        state.allows_old_code = is_on;
     }
-    if (draft.takes_over || failure.is_some_and(asks_for_owner))
-        && let Some(is_on) = field::tick(ui, tr!("succession-takes-over"), draft.takes_over)
+    if (state.takes_over || failure.is_some_and(asks_for_owner))
+        && let Some(is_on) = field::tick(ui, tr!("succession-takes-over"), state.takes_over)
     {
-        draft.takes_over = is_on;
+        state.takes_over = is_on;
     }
 }
 
 /// Closes the dialog and opens the workspace once it is restored. A failure becomes a message if the dialog is closed.
-pub(super) fn finish_restoring(cx: &mut PageContext<'_, Drafts>) {
-    if let Some(mut outcome) = cx.drafts.welcome.restoring.take_value() {
-        cx.drafts.restore = None;
+pub(super) fn finish_restoring(cx: &mut PageContext<'_, PageState>) {
+    if let Some(mut outcome) = cx.page_state.welcome.restoring.take_value() {
+        cx.page_state.restore = None;
         cx.push_effect(Effect::Open(outcome.facts.workspace));
         // The earlier device is listed at once where it can be revoked.
         if let Some(me) = outcome.facts.member.filter(|_| outcome.facts.has_earlier_device) {
@@ -234,33 +235,33 @@ pub(super) fn finish_restoring(cx: &mut PageContext<'_, Drafts>) {
             outcome.details.push(next.to_owned());
         }
         cx.show_outcome(&outcome);
-    } else if cx.drafts.restore.is_none()
-        && let Some(Err(failure)) = cx.drafts.welcome.restoring.take()
+    } else if cx.page_state.restore.is_none()
+        && let Some(Err(failure)) = cx.page_state.welcome.restoring.take()
     {
         cx.show_failure(failure);
     }
 }
 
 /// Draws the buttons that choose a backup, and the fields that the chosen source needs.
-fn draw_source(ui: &mut Ui, draft: &mut RestoreDraft) {
+fn draw_source(ui: &mut Ui, state: &mut RestoreState) {
     ui.horizontal(|ui| {
         let file = tr!("welcome-restore-file");
         let folder = tr!("welcome-restore-folder");
         if Button::secondary(folder).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
             let choose = |it: &Path| Ok(Backup::Folder(it.to_owned()));
-            draft.opening = files::open_folder_with(ui.ctx(), folder, choose);
+            state.opening = files::open_folder_with(ui.ctx(), folder, choose);
         }
         if Button::secondary(file).icon(icon::PACKAGE).ui(ui).clicked() {
-            draft.opening =
+            state.opening =
                 files::open_with(ui.ctx(), file, |it| read_bundle_file(it).map(Backup::Bundle));
         }
     });
     ui.add_space(theme::XS);
-    match &draft.backup {
+    match &state.backup {
         Some(Ok(Backup::Bundle(bundle))) => {
             text::strong(ui, &bundle.name);
             if has_passphrase(bundle) {
-                field::secret(ui, tr!("welcome-restore-passphrase"), "", &mut draft.secret);
+                field::secret(ui, tr!("welcome-restore-passphrase"), "", &mut state.secret);
             }
             return;
         }
@@ -275,9 +276,9 @@ fn draw_source(ui: &mut Ui, draft: &mut RestoreDraft) {
         ui,
         tr!("welcome-restore-address"),
         tr!("welcome-restore-address-hint"),
-        &mut draft.address,
+        &mut state.address,
     );
-    if draft.parse_address().is_ok_and(|it| it.relay.is_some()) {
-        field::secret(ui, tr!("welcome-restore-token"), "", &mut draft.secret);
+    if state.parse_address().is_ok_and(|it| it.relay.is_some()) {
+        field::secret(ui, tr!("welcome-restore-token"), "", &mut state.secret);
     }
 }

@@ -18,7 +18,7 @@ use muster_sync::{node::state::SafetyStep, store::KeyProtection, transport::fold
 use muster_system::data_location::DataFolderKind;
 
 use self::data::SafetyForm;
-use super::Drafts;
+use super::PageState;
 use crate::{
     bridge::safety::{MoveKeyToKeychain, SecureWorkspace},
     files,
@@ -34,7 +34,7 @@ use crate::{
 
 /// The dialog, and the steps that were begun for the workspace in this session.
 #[derive(Debug, Default)]
-pub struct SafetyDraft {
+pub struct SafetyDialogState {
     dialog: Option<SafetyDialog>,
     /// The automatic move of the key. A failure isn't reported: Sync and backup offers to protect the key.
     moving_key: Option<Task<()>>,
@@ -44,7 +44,7 @@ pub struct SafetyDraft {
     securing: Task<Option<Advice>>,
 }
 
-impl SafetyDraft {
+impl SafetyDialogState {
     pub(super) fn is_open(&self) -> bool {
         self.dialog.is_some()
     }
@@ -71,7 +71,7 @@ struct SafetyDialog {
 }
 
 /// Opens the dialog for the workspace shown.
-pub fn open(ctx: &Context, cx: &mut PageContext<'_, Drafts>, subject: Subject) {
+pub fn open(ctx: &Context, cx: &mut PageContext<'_, PageState>, subject: Subject) {
     let Some(safety) = shown_safety(cx) else { return };
     let search = safety.location.cloud_search.clone();
     let find = move || search.find_folder().map(|it| Ok(it.path));
@@ -81,70 +81,71 @@ pub fn open(ctx: &Context, cx: &mut PageContext<'_, Drafts>, subject: Subject) {
         Task::Idle
     };
     let form = SafetyForm::new(safety);
-    cx.drafts.safety.dialog =
+    cx.page_state.safety.dialog =
         Some(SafetyDialog { form, subject, code: CodeDialog::default(), choosing, problem: None });
 }
 
 /// Moves the key into the keychain when that is due, and reports the outcome of the dialog.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
     let Some(safety) = shown_safety(cx) else { return };
     if let Some((mut adding, request)) =
-        cx.drafts.safety.adding.take_if(|(task, _)| !task.poll().is_running())
+        cx.page_state.safety.adding.take_if(|(task, _)| !task.poll().is_running())
     {
-        cx.drafts.safety.securing = match adding.take() {
+        cx.page_state.safety.securing = match adding.take() {
             Some(Ok(_)) => cx.call(request),
             Some(Err(failure)) => Task::Done(Err(failure)),
             None => Task::Idle,
         };
     }
-    let draft = &mut cx.drafts.safety;
-    match (draft.securing.take(), &mut draft.dialog) {
+    let state = &mut cx.page_state.safety;
+    match (state.securing.take(), &mut state.dialog) {
         (None, _) => {}
         (Some(Err(failure)), Some(dialog)) => dialog.problem = Some(failure),
         (Some(Err(failure)), None) => cx.show_failure(failure),
         (Some(Ok(key_problem)), _) => {
-            draft.dialog = None;
+            state.dialog = None;
             if let Some(Advice { headline, remedy }) = key_problem {
                 // The keychain isn't asked again before the next start.
-                draft.moving_key = Some(Task::Idle);
+                state.moving_key = Some(Task::Idle);
                 cx.show_warning(&headline, &remedy);
             }
         }
     }
-    let draft = &cx.drafts.safety;
-    let is_idle = draft.moving_key.is_none() && draft.dialog.is_none();
+    let state = &cx.page_state.safety;
+    let is_idle = state.moving_key.is_none() && state.dialog.is_none();
     if is_idle && cx.read_only().is_none() && safety.is_due(SafetyStep::KeyProtection) {
         let workspace = safety.synced.workspace.id;
-        cx.drafts.safety.moving_key = Some(cx.call(MoveKeyToKeychain { workspace }));
+        cx.page_state.safety.moving_key = Some(cx.call(MoveKeyToKeychain { workspace }));
     }
 }
 
-fn apply_choices(cx: &mut PageContext<'_, Drafts>, workspace: WorkspaceId, form: &SafetyForm) {
+fn apply_choices(cx: &mut PageContext<'_, PageState>, workspace: WorkspaceId, form: &SafetyForm) {
     let request = form.to_request(workspace);
     match form.folder.clone() {
         Some(path) => {
             let adding =
                 cx.run(AddFolder { workspace, path, kind: FolderKind::Backup, replaces: None });
-            cx.drafts.safety.adding = Some((adding, request));
+            cx.page_state.safety.adding = Some((adding, request));
         }
-        None => cx.drafts.safety.securing = cx.call(request),
+        None => cx.page_state.safety.securing = cx.call(request),
     }
 }
 
 /// Draws the dialog if it is open.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let Some(safety) = shown_safety(cx) else { return };
-    let Some(mut open) = cx.drafts.safety.dialog.take() else { return };
+    let Some(mut open) = cx.page_state.safety.dialog.take() else { return };
     open.poll();
     if safety.synced.sync.safety.keeps_recovery_code && !open.form.has_code {
         let result = open.code.ui(ui, cx, safety.synced, open.form.folder.as_deref());
         open.form.has_code = result == DialogResult::With(true);
         if open.form.has_code || result == DialogResult::Open {
-            cx.drafts.safety.dialog = Some(open);
+            cx.page_state.safety.dialog = Some(open);
         }
         return;
     }
-    let is_working = cx.drafts.safety.securing.is_running() || cx.drafts.safety.adding.is_some();
+    let is_working =
+        cx.page_state.safety.securing.is_running() || cx.page_state.safety.adding.is_some();
     let waiting = is_working.then(|| tr!("safety-working").to_owned());
     let (title, about) = match open.subject {
         Subject::Backup => (tr!("safety-title"), tr!("safety-folder-about")),
@@ -168,7 +169,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
         DialogResult::With(false) | DialogResult::Dismissed => return,
     }
-    cx.drafts.safety.dialog = Some(open);
+    cx.page_state.safety.dialog = Some(open);
 }
 
 impl SafetyDialog {

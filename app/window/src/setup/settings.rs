@@ -12,7 +12,7 @@ use muster_core::text::i18n::{LanguageSetting, Locale, tr};
 use muster_report::profile::ProfileFile;
 use muster_system::background::BackgroundState;
 
-use super::Drafts;
+use super::PageState;
 use crate::{
     command::{Effect, WindowCommand},
     page::{PageContext, background},
@@ -29,8 +29,8 @@ const LABEL_WIDTH: f32 = 170.0;
 
 /// Input on Settings.
 #[derive(Debug, Default)]
-pub struct SettingsDraft {
-    profile: profile::ProfileDraft,
+pub struct SettingsState {
+    profile: profile::ProfileState,
     /// The user's name, as typed; `None` until its field is drawn.
     name: Option<String>,
     /// Address of a proxy, while the dialog that asks for it is open.
@@ -42,7 +42,7 @@ pub struct SettingsDraft {
 }
 
 /// Draws Settings.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     layout::indented_column(ui, WIDTH, layout::centring_indent(ui, WIDTH), |ui| {
         text::title(ui, tr!("settings-title"));
         ui.add_space(theme::S);
@@ -128,7 +128,7 @@ fn choose<T: Copy + PartialEq>(
     (chosen != current).then_some(chosen)
 }
 
-fn draw_text_size(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+fn draw_text_size(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     ui.horizontal(|ui| {
         for command in [WindowCommand::Smaller, WindowCommand::Larger] {
             let label = command.label();
@@ -145,9 +145,9 @@ fn draw_text_size(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     });
 }
 
-fn draw_profile(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+fn draw_profile(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     draw_row(ui, tr!("settings-me"), |ui, name| {
-        let typed = cx.drafts.settings.name.get_or_insert_with(|| cx.state.settings.me.clone());
+        let typed = cx.page_state.settings.name.get_or_insert_with(|| cx.state.settings.me.clone());
         if field::bare(ui, name, tr!("settings-me-hint"), ui.available_width(), typed).lost_focus()
         {
             save_and_leave(cx);
@@ -164,10 +164,10 @@ fn draw_profile(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Saves typed names. Called when the field loses the focus, another page is shown, or the window closes.
-pub fn save_and_leave(cx: &mut PageContext<'_, Drafts>) {
+pub fn save_and_leave(cx: &mut PageContext<'_, PageState>) {
     profile::save_author(cx);
     let settings = &cx.state.settings;
-    if let Some(typed) = cx.drafts.settings.name.take()
+    if let Some(typed) = cx.page_state.settings.name.take()
         && typed.trim() != settings.me
     {
         cx.remember_names(typed.trim(), &settings.device);

@@ -12,7 +12,7 @@ use muster_core::{
 };
 
 use super::{
-    Drafts,
+    PageState,
     join::is_ticket,
     new_review::{self, QuestionSet},
     restore,
@@ -48,7 +48,7 @@ enum Beginning {
 
 /// Requests that were made on this page.
 #[derive(Debug, Default)]
-pub struct WelcomeDraft {
+pub struct WelcomeState {
     beginning: Beginning,
     /// Name of a further organisation, as typed.
     name: String,
@@ -63,9 +63,9 @@ pub struct WelcomeDraft {
 }
 
 /// Draws the page.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     take_pasted_invitation(ui, cx);
-    if cx.drafts.welcome.created.is_some() {
+    if cx.page_state.welcome.created.is_some() {
         ui.ctx().request_repaint();
     }
     let indent = layout::centring_indent(ui, WIDTH);
@@ -92,46 +92,46 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Goes to Join if an invitation is pasted.
-fn take_pasted_invitation(ui: &Ui, cx: &mut PageContext<'_, Drafts>) {
+fn take_pasted_invitation(ui: &Ui, cx: &mut PageContext<'_, PageState>) {
     let pasted = |event: &Event| {
         let Event::Paste(text) = event else { return None };
         text.split_whitespace().any(is_ticket).then(|| text.clone())
     };
     if let Some(text) = ui.input(|it| it.events.iter().find_map(pasted)) {
-        cx.drafts.join.text = text;
+        cx.page_state.join.text = text;
         cx.push_effect(Effect::Go(Screen::Join));
     }
 }
 
 /// Opens the workspace that was created or restored, or the example.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
-    let draft = &mut cx.drafts.welcome;
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
+    let state = &mut cx.page_state.welcome;
     let shown = cx.state.workspace;
-    if let Some(workspace) = draft.creating.take_value() {
-        draft.created = Some(workspace);
-        draft.name.clear();
+    if let Some(workspace) = state.creating.take_value() {
+        state.created = Some(workspace);
+        state.name.clear();
         // The page stays until the review is being opened.
         cx.effects.extend([Effect::Open(workspace), Effect::Go(Screen::Welcome)]);
-    } else if draft.created.take().is_some_and(|it| Some(it) == shown) {
-        let beginning = std::mem::take(&mut draft.beginning);
+    } else if state.created.take().is_some_and(|it| Some(it) == shown) {
+        let beginning = std::mem::take(&mut state.beginning);
         if beginning == Beginning::Alone {
             new_review::open_default(cx, QuestionSet::Short);
             cx.push_effect(Effect::Go(Screen::Answer));
         } else {
-            cx.drafts.new_review.asks_others = beginning == Beginning::WithOthers;
+            cx.page_state.new_review.asks_others = beginning == Beginning::WithOthers;
             cx.push_effect(Effect::Go(Screen::NewReview));
         }
         if let Beginning::Table(path) = beginning {
             cx.route(Route::ReadTable(path));
         }
     }
-    if let Some(example) = cx.drafts.welcome.example.take_value() {
+    if let Some(example) = cx.page_state.welcome.example.take_value() {
         cx.push_effect(Effect::Open(example));
     }
     restore::finish_restoring(cx);
 }
 
-fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let ink = theme::colors(ui).ink;
     ui.add(Label::new(RichText::new(tr!("welcome-title")).text_style(theme::display()).color(ink)));
     ui.add(Label::new(RichText::new(tr!("welcome-about")).size(16.0).weak()));
@@ -144,7 +144,8 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     ui.add_space(theme::L);
     form::begin(ui, "welcome");
     if cx.node_state.workspaces.values().any(|it| {
-        !example::is_example(&it.workspace) && Some(it.workspace.id) != cx.drafts.welcome.created
+        !example::is_example(&it.workspace)
+            && Some(it.workspace.id) != cx.page_state.welcome.created
     }) {
         let label = tr!("continue-name");
         text::caption(ui, label);
@@ -153,7 +154,7 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             label,
             tr!("welcome-organisation-hint"),
             WIDTH / 2.0,
-            &mut cx.drafts.welcome.name,
+            &mut cx.page_state.welcome.name,
         );
         ui.add_space(theme::M);
     }
@@ -164,15 +165,15 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if Button::ghost(tr!("welcome-other-framework")).why_not(why_not).ui(ui).clicked() {
         begin(cx, Beginning::OtherFramework);
     }
-    feedback::failure(ui, cx.drafts.welcome.creating.error());
+    feedback::failure(ui, cx.page_state.welcome.creating.error());
 }
 
 /// Creates a workspace, and shows the import of the table at `path` in it.
-pub(crate) fn begin_with_table(cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
+pub(crate) fn begin_with_table(cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     begin(cx, Beginning::Table(path));
 }
 
-impl WelcomeDraft {
+impl WelcomeState {
     /// Returns whether a workspace is being created, and isn't shown yet.
     pub(crate) fn is_beginning(&self) -> bool {
         self.creating.is_running() || self.created.is_some()
@@ -180,14 +181,14 @@ impl WelcomeDraft {
 }
 
 /// Creates a workspace. Names that aren't known yet get a placeholder.
-fn begin(cx: &mut PageContext<'_, Drafts>, beginning: Beginning) {
+fn begin(cx: &mut PageContext<'_, PageState>, beginning: Beginning) {
     if let Some(reason) = &cx.state.read_only {
         return cx.show_warning(tr!("shell-no-change"), &capitalize(reason));
     }
-    if cx.drafts.welcome.is_beginning() {
+    if cx.page_state.welcome.is_beginning() {
         return;
     }
-    let name = cx.drafts.welcome.name.trim().to_owned();
+    let name = cx.page_state.welcome.name.trim().to_owned();
     if cx.node_state.workspaces.values().any(|it| is_same_name(&it.workspace.name, &name)) {
         return cx.show_warning(tr!("welcome-organisation-taken"), "");
     }
@@ -197,12 +198,12 @@ fn begin(cx: &mut PageContext<'_, Drafts>, beginning: Beginning) {
         me: if known.is_empty() { tr!("welcome-me-default") } else { known }.to_owned(),
         device: cx.state.settings.device_name(),
     };
-    cx.drafts.welcome.beginning = beginning;
-    cx.drafts.welcome.creating = cx.call(request);
+    cx.page_state.welcome.beginning = beginning;
+    cx.page_state.welcome.creating = cx.call(request);
 }
 
 /// Draws the buttons for a review with others, for joining one, and for the example.
-fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     ui.columns_const(|[left, middle, right]| {
         if draw_choice(left, tr!("welcome-others"), tr!("welcome-others-about")) {
             begin(cx, Beginning::WithOthers);
@@ -213,33 +214,33 @@ fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         let opens_example = draw_choice(right, tr!("welcome-look"), tr!("welcome-look-about"));
         if opens_example && let Some(reason) = &cx.state.read_only {
             cx.show_warning(tr!("welcome-look-not-here"), &capitalize(reason));
-        } else if opens_example && !cx.drafts.welcome.example.is_running() {
+        } else if opens_example && !cx.page_state.welcome.example.is_running() {
             open_example(cx);
         }
     });
 }
 
 /// Opens the example workspace, and creates it if there is none.
-fn open_example(cx: &mut PageContext<'_, Drafts>) {
+fn open_example(cx: &mut PageContext<'_, PageState>) {
     let mut workspaces = cx.node_state.workspaces.values().map(|it| &it.workspace);
     if let Some(existing) = workspaces.find(|it| example::is_example(it)) {
         return cx.push_effect(Effect::Open(existing.id));
     }
     let progress = Progress::default();
-    cx.drafts.welcome.example_progress = progress.clone();
-    cx.drafts.welcome.example = cx.call(CreateExample { progress });
+    cx.page_state.welcome.example_progress = progress.clone();
+    cx.page_state.welcome.example = cx.call(CreateExample { progress });
 }
 
 /// Draws the progress of creating the example.
-fn draw_example_progress(ui: &mut Ui, cx: &PageContext<'_, Drafts>) {
-    match &cx.drafts.welcome.example {
+fn draw_example_progress(ui: &mut Ui, cx: &PageContext<'_, PageState>) {
+    match &cx.page_state.welcome.example {
         Task::Idle | Task::Done(Ok(_)) => {}
         Task::Running(_) => {
             ui.add_space(theme::S);
             feedback::waiting(ui, tr!("welcome-example-being-made"));
             ui.horizontal(|ui| {
                 ui.add_space(theme::XL + 2.0);
-                text::small(ui, &cx.drafts.welcome.example_progress.step());
+                text::small(ui, &cx.page_state.welcome.example_progress.step());
             });
         }
         Task::Done(Err(error)) => {

@@ -12,7 +12,7 @@ use muster_model::{
     snapshot::warning::LateWork,
 };
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{command::Effect, route::Route, theme, widgets::button::Button};
 
 /// Most height of a banner, in points. A longer one scrolls.
@@ -22,9 +22,9 @@ const MAX_HEIGHT: f32 = 180.0;
 pub(super) fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let screen = cx.state.screen;
     let Some(workspace) = cx.workspace().filter(|_| screen.needs_workspace()) else { return };
-    let dispute = workspace
-        .dispute()
-        .filter(|it| it.state != DisputeState::Chosen || cx.drafts.setup.exchange.shows_dispute);
+    let dispute = workspace.dispute().filter(|it| {
+        it.state != DisputeState::Chosen || cx.page_state.setup.exchange.shows_dispute
+    });
     let late_work = workspace
         .late_work()
         .next()

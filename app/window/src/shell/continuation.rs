@@ -7,7 +7,7 @@ use muster_core::{
     use_case::Outcome,
 };
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     command::Effect,
     task::Task,
@@ -20,7 +20,7 @@ use crate::{
 
 /// State of the dialog.
 #[derive(Debug, Default)]
-pub struct ContinuationDraft {
+pub struct ContinuationState {
     /// Name of the new workspace, while the dialog is open.
     name: Option<String>,
     copying: Task<Outcome<WorkspaceContinued>>,
@@ -29,20 +29,20 @@ pub struct ContinuationDraft {
 /// Opens the dialog with a suggested name.
 pub(super) fn open_dialog(cx: &mut ShellContext<'_>) {
     let name = cx.workspace().map(|it| tr!("continue-suggested-name", name = &it.name));
-    cx.drafts.continuation = ContinuationDraft { name, copying: Task::Idle };
+    cx.page_state.continuation = ContinuationState { name, copying: Task::Idle };
 }
 
 /// Draws the dialog while it is open, and shows the new workspace once it exists.
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let title = tr!("continue-title");
-    if cx.drafts.continuation.copying.poll().is_running() {
+    if cx.page_state.continuation.copying.poll().is_running() {
         return dialog::progress(ui, title, tr!("continue-copying"));
     }
-    let (Some(from), Some(mut name)) = (cx.state.workspace, cx.drafts.continuation.name.take())
+    let (Some(from), Some(mut name)) = (cx.state.workspace, cx.page_state.continuation.name.take())
     else {
         return;
     };
-    if let Some(outcome) = cx.drafts.continuation.copying.take_value() {
+    if let Some(outcome) = cx.page_state.continuation.copying.take_value() {
         cx.push_effect(Effect::Open(outcome.facts.workspace));
         return cx.show_outcome(&outcome);
     }
@@ -57,7 +57,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         dialog::head(ui, title, tr!("continue-about"));
         field::field(ui, tr!("continue-name"), "", &mut name);
         let preview = cx.preview(&case(&name));
-        dialog::scrolled(ui, |ui| match (cx.drafts.continuation.copying.error(), &preview) {
+        dialog::scrolled(ui, |ui| match (cx.page_state.continuation.copying.error(), &preview) {
             (Some(failure), _) => feedback::failure(ui, Some(failure)),
             (None, Ok(it)) => feedback::warnings(ui, it.doubts.iter().map(|it| it.advice.clone())),
             (None, Err(reason)) => {
@@ -70,9 +70,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         )
     });
     if result == DialogResult::With(true) {
-        cx.drafts.continuation.copying = cx.run_quietly(case(&name));
+        cx.page_state.continuation.copying = cx.run_quietly(case(&name));
     }
     if matches!(result, DialogResult::Open | DialogResult::With(true)) {
-        cx.drafts.continuation.name = Some(name);
+        cx.page_state.continuation.name = Some(name);
     }
 }

@@ -21,7 +21,7 @@ use muster_model::{
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     command::Effect,
     page::{cautions, day_field},
@@ -70,7 +70,7 @@ pub fn open_name_dialog(
     target: RenameTarget,
     name: &str,
 ) {
-    cx.drafts.correct = CorrectionDialog::Name(workspace, NameForm::new(target, name));
+    cx.page_state.correct = CorrectionDialog::Name(workspace, NameForm::new(target, name));
 }
 
 /// Opens the dialog that corrects the review shown.
@@ -79,13 +79,13 @@ pub fn open_review_dialog(cx: &mut ShellContext<'_>) {
     let form = cx.workspace().zip(cx.review());
     let form = form.and_then(|(it, review)| ReviewForm::new(it, review, today));
     if let Some(form) = form {
-        cx.drafts.correct = CorrectionDialog::Review(Box::new(form));
+        cx.page_state.correct = CorrectionDialog::Review(Box::new(form));
     }
 }
 
 /// Draws the dialog that is open, if one is.
 pub fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
-    cx.drafts.correct = match std::mem::take(&mut cx.drafts.correct) {
+    cx.page_state.correct = match std::mem::take(&mut cx.page_state.correct) {
         CorrectionDialog::Closed => CorrectionDialog::Closed,
         CorrectionDialog::Name(workspace, form) => draw_name_dialog(ui, cx, workspace, form),
         CorrectionDialog::Review(form) => draw_review_dialog(ui, cx, form),

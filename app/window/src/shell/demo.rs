@@ -11,7 +11,7 @@ use muster_core::{
 use muster_demo::Colleagues;
 use muster_sync::{format::address::NetworkMode, node::state::SyncedWorkspace};
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     BARS_HEIGHT, app,
     bridge::requests::GoOnline,

@@ -10,7 +10,7 @@ use muster_core::{
 use muster_model::snapshot::{LaneView, QuestionHistory, decisions::AgreementStatus};
 use muster_scoring::framework::Node;
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     bridge::requests::History,
     page::ShownReview,
@@ -21,7 +21,7 @@ use crate::{
 
 /// The question whose history was last requested from the node, with the `HistoryKey` at that time.
 #[derive(Debug, Default)]
-pub struct DetailsDraft {
+pub struct DetailsState {
     requested: Option<(WorkspaceId, ReviewId, NodeId, HistoryKey)>,
     history: Task<QuestionHistory>,
 }
@@ -107,14 +107,14 @@ fn requested_history<'a>(
     let review = shown.review.id;
     let question = &question.id;
     let needed = Some((workspace.id, review, question.clone(), key));
-    if cx.drafts.details.requested != needed {
-        cx.drafts.details.requested = needed;
+    if cx.page_state.details.requested != needed {
+        cx.page_state.details.requested = needed;
         let workspace = workspace.id;
-        cx.drafts.details.history =
+        cx.page_state.details.history =
             cx.call(History { workspace, review, question: question.clone() });
         return None;
     }
-    let history = cx.drafts.details.history.poll();
+    let history = cx.page_state.details.history.poll();
     feedback::failure(ui, history.error());
     history.value()
 }

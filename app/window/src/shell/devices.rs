@@ -8,7 +8,7 @@ use muster_core::{
 use muster_model::control::Member;
 use muster_sync::node::state::SyncedWorkspace;
 
-use super::{demo, drafts::ShellContext, sidebar::SidebarWidth};
+use super::{demo, page_states::ShellContext, sidebar::SidebarWidth};
 use crate::{
     command::{Effect, WindowCommand},
     theme::{self, icon},

@@ -20,7 +20,7 @@ use muster_core::{
 };
 use muster_intake::{mail::unpack::UnpackedFiles, response};
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     answer,
     collect::ask,
@@ -122,7 +122,7 @@ pub(super) fn receive(
     };
     let batch = Batch { origin, screen: cx.state.screen, files, turn: Turn::First };
     let is_busy = is_reading(cx);
-    let queue = &mut cx.drafts.file_queue.0;
+    let queue = &mut cx.page_state.file_queue.0;
     // Several files that are opened at once arrive one by one.
     if is_busy || queue.iter().any(|it| it.turn == Turn::First) {
         queue.push_back(Batch { turn: Turn::Later, ..batch });
@@ -134,35 +134,35 @@ pub(super) fn receive(
 
 /// Returns whether a file is being read, or has a dialog that the next one would take.
 fn is_reading(cx: &mut ShellContext<'_>) -> bool {
-    let drafts = &mut *cx.drafts;
-    drafts.setup.bundles.is_open()
-        || drafts.setup.join_file.is_open()
-        || drafts.setup.join.opening.poll().is_running()
-        || drafts.setup.welcome.is_beginning()
-        || drafts.setup.frameworks.import.is_reading()
-        || drafts.intake.answer_table.is_reading()
-        || drafts.collect.ask.is_reading()
-        || drafts.answer.attached.is_reading()
+    let page_state = &mut *cx.page_state;
+    page_state.setup.bundles.is_open()
+        || page_state.setup.join_file.is_open()
+        || page_state.setup.join.opening.poll().is_running()
+        || page_state.setup.welcome.is_beginning()
+        || page_state.setup.frameworks.import.is_reading()
+        || page_state.intake.answer_table.is_reading()
+        || page_state.collect.ask.is_reading()
+        || page_state.answer.attached.is_reading()
 }
 
 /// Returns whether a file has a page or dialog that the user hasn't left. The page of replies takes any number of files.
 fn is_file_shown(ctx: &egui::Context, cx: &ShellContext<'_>) -> bool {
     let screen = cx.state.screen;
-    let setup = &cx.drafts.setup;
+    let setup = &cx.page_state.setup;
     dialog::is_any_open(ctx)
         || setup.restore.is_some()
         || screen == Screen::Join && setup.join.has_content()
         || setup.frameworks.import.covers(screen)
-        || cx.drafts.intake.answer_table.covers(screen)
+        || cx.page_state.intake.answer_table.covers(screen)
 }
 
 /// Opens the next file of the queue, once the previous one is dealt with.
 fn advance_queue(ctx: &egui::Context, cx: &mut ShellContext<'_>) {
-    if cx.drafts.file_queue.0.is_empty() || is_reading(cx) {
+    if cx.page_state.file_queue.0.is_empty() || is_reading(cx) {
         return;
     }
     let is_shown = is_file_shown(ctx, cx);
-    let queue = &mut cx.drafts.file_queue.0;
+    let queue = &mut cx.page_state.file_queue.0;
     let Some(mut batch) = queue.pop_front_if(|it| !it.files.poll().is_running()) else { return };
     if is_shown && batch.turn != Turn::First {
         let n = batch.files.value().map_or(0, SortedFiles::count);
@@ -180,7 +180,7 @@ fn advance_queue(ctx: &egui::Context, cx: &mut ShellContext<'_>) {
         Some(Ok(mut files)) => {
             open_next(ctx, cx, &batch, &mut files);
             let rest = Batch { files: Task::Done(Ok(files)), turn: Turn::Later, ..batch };
-            cx.drafts.file_queue.0.push_front(rest);
+            cx.page_state.file_queue.0.push_front(rest);
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(tr!("bundles-cant"), sentence)),
         None => {}
@@ -239,7 +239,7 @@ fn find_use(cx: &ShellContext<'_>, batch: &Batch, path: &PathBuf, replies: &[Pat
         (Origin::Dropped, Screen::Answer) if batch.screen != Screen::Answer => {
             if is_reply || is_table { FileUse::ByContent } else { FileUse::Unusable }
         }
-        (Origin::Dropped, Screen::Answer) if cx.drafts.answer.attached.has_answer() => {
+        (Origin::Dropped, Screen::Answer) if cx.page_state.answer.attached.has_answer() => {
             FileUse::Evidence
         }
         (
@@ -259,7 +259,7 @@ fn find_use(cx: &ShellContext<'_>, batch: &Batch, path: &PathBuf, replies: &[Pat
 /// Handles files that were dropped on the window, or chosen with “Open a file”.
 pub fn handle_dropped(ui: &Ui, cx: &mut ShellContext<'_>) {
     advance_queue(ui.ctx(), cx);
-    if let Some(Ok(path)) = cx.drafts.chosen_file.take() {
+    if let Some(Ok(path)) = cx.page_state.chosen_file.take() {
         open_file(ui.ctx(), cx, path);
     }
     if ui.input(|it| it.raw.dropped_files.is_empty()) {
@@ -281,7 +281,7 @@ pub(crate) fn read_answers(ctx: &egui::Context, cx: &mut ShellContext<'_>, path:
 
 /// Asks for any file. [`handle_dropped`] opens it once it is chosen.
 pub(super) fn choose_file(ctx: &egui::Context, cx: &mut ShellContext<'_>) {
-    cx.drafts.chosen_file =
+    cx.page_state.chosen_file =
         files::open_with(ctx, tr!("command-do-open-file"), |it| Ok(it.to_owned()));
 }
 
@@ -333,7 +333,7 @@ fn import_framework(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBu
 }
 
 fn open_ticket(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
-    cx.drafts.setup.join.opening = files::read_dropped(ctx, path);
+    cx.page_state.setup.join.opening = files::read_dropped(ctx, path);
     cx.push_effect(Effect::Go(Screen::Join));
 }
 

@@ -7,7 +7,7 @@ use muster_core::{
 };
 use muster_model::rights::Permission;
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{route::Route, widgets::feedback};
 
 /// Offers to merge the review shown with its twin. A facilitator also learns whose answers the other one still holds.

@@ -4,7 +4,7 @@ use egui::{Frame, Panel, Ui};
 use muster_core::{setup::folder::describe_pending_erasure, text::i18n::tr};
 use muster_sync::{node::state::SyncedWorkspace, transport::folder::PendingErasure};
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     bridge::requests::ConfirmErasures,
     widgets::{
@@ -16,7 +16,7 @@ use crate::{
 
 /// State of the banner and the dialog.
 #[derive(Debug, Default)]
-pub struct ErasureDraft {
+pub struct ErasureState {
     is_open: bool,
 }
 
@@ -26,7 +26,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let Some(synced) = cx.synced_workspace().filter(|_| is_shown) else { return };
     let all = &synced.sync.pending_erasures;
     let Some(first) = all.first() else {
-        cx.drafts.erasures.is_open = false;
+        cx.page_state.erasures.is_open = false;
         return;
     };
     let message = describe_pending_erasure(&synced.workspace, first);
@@ -34,8 +34,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let banner = panel
         .resizable(false)
         .show(ui, |ui| feedback::banner(ui, &message, Some(tr!("notes-backup-decide"))));
-    cx.drafts.erasures.is_open |= banner.inner;
-    if cx.drafts.erasures.is_open {
+    cx.page_state.erasures.is_open |= banner.inner;
+    if cx.page_state.erasures.is_open {
         let result = dialog::show(ui, tr!("notes-backup-title"), 520.0, |ui| {
             dialog::head(ui, tr!("notes-backup-title"), tr!("notes-backup-means"));
             dialog::scrolled(ui, |ui| {
@@ -47,7 +47,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
             });
             dialog::only_button(ui, Button::secondary(tr!("safety-later")))
         });
-        cx.drafts.erasures.is_open &= result == DialogResult::Open;
+        cx.page_state.erasures.is_open &= result == DialogResult::Open;
     }
 }
 
@@ -60,7 +60,7 @@ fn draw_erasure(
     text::body(ui, &describe_pending_erasure(&synced.workspace, pending));
     if Button::secondary(tr!("notes-backup-confirm")).ui(ui).clicked() {
         // Otherwise a double click could hit the erasure that moves into this place.
-        cx.drafts.erasures.is_open = false;
+        cx.page_state.erasures.is_open = false;
         cx.send(ConfirmErasures { workspace: synced.workspace.id, orders: pending.orders.clone() });
     }
 }

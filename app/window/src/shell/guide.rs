@@ -6,7 +6,7 @@ use muster_core::{
     text::i18n::{current_locale, tr},
 };
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     command::Effect,
     theme::{self, icon},
@@ -50,7 +50,7 @@ pub(super) fn draw_guide(ui: &mut Ui, cx: &mut ShellContext<'_>, guide: Guide) {
         })
     });
     if result != DialogResult::Open {
-        cx.drafts.guide = None;
+        cx.page_state.guide = None;
     }
     if matches!(result, DialogResult::Dismissed | DialogResult::With(false)) {
         cx.push_effect(Effect::CloseOverlay);

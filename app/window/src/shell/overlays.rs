@@ -5,7 +5,7 @@ use egui::Ui;
 use muster_base::ids::WorkspaceId;
 use muster_core::{navigation::help, text::i18n::tr};
 
-use super::{drafts::ShellContext, guide, search};
+use super::{guide, page_states::ShellContext, search};
 use crate::{
     command::{Effect, WindowCommand},
     files,
@@ -31,12 +31,12 @@ const MAX_EVENTS: usize = 20;
 
 /// Draws the overlay, if there is one.
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut PaletteInput) {
-    if let Some(code) = cx.drafts.recovery_code.value().cloned() {
+    if let Some(code) = cx.page_state.recovery_code.value().cloned() {
         draw_recovery_code(ui, cx, code.workspace, &code.text);
         return;
     }
     match cx.state.overlay {
-        Overlay::None => cx.drafts.guide = None,
+        Overlay::None => cx.page_state.guide = None,
         Overlay::Palette => search::ui(ui, cx, palette_input),
         Overlay::Help => draw_help(ui, cx),
         Overlay::Messages => draw_messages(ui, cx),
@@ -52,21 +52,21 @@ fn draw_recovery_code(ui: &mut Ui, cx: &mut ShellContext<'_>, workspace: Workspa
         ShownCode { code, synced, new_folder: None, data_dir: cx.state.data_dir.as_deref() };
     let result = dialog::show(ui, tr!("shell-recovery-dialog"), 520.0, |ui| {
         dialog::head(ui, tr!("shell-recovery-title"), tr!("shell-recovery-about"));
-        cx.drafts.recovery_file.ui(ui, cx.effects, shown);
+        cx.page_state.recovery_file.ui(ui, cx.effects, shown);
         let style =
-            if cx.drafts.recovery_file.has_any() { Button::primary } else { Button::secondary };
+            if cx.page_state.recovery_file.has_any() { Button::primary } else { Button::secondary };
         dialog::only_button(ui, style(tr!("shell-recovery-done")).ignores_enter())
     });
     // Escape and a click beside the dialog don't close it.
     if result == DialogResult::With(()) {
-        cx.drafts.recovery_code = Task::Idle;
-        cx.drafts.recovery_file = CodeCopies::default();
+        cx.page_state.recovery_code = Task::Idle;
+        cx.page_state.recovery_file = CodeCopies::default();
     }
 }
 
 /// Draws help about the current page: the guides, its purpose, its keys, and the keys that work on every page.
 fn draw_help(ui: &mut Ui, cx: &mut ShellContext<'_>) {
-    if let Some(open) = cx.drafts.guide {
+    if let Some(open) = cx.page_state.guide {
         return guide::draw_guide(ui, cx, open);
     }
     let shortcuts: Vec<(String, &str)> = WindowCommand::all()
@@ -82,7 +82,7 @@ fn draw_help(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         let page_keys_title = tr!("shell-keys-on", page = screen.title());
         dialog::scrolled(ui, |ui| {
             text::body(ui, help.about);
-            guide::draw_list(ui, &mut cx.drafts.guide);
+            guide::draw_list(ui, &mut cx.page_state.guide);
             let half = ui.available_width() / 2.0;
             table::cells(ui, &[half, half], |ui, column| match column {
                 0 if help.keys.is_empty() => {

@@ -2,7 +2,7 @@
 
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
 
-use super::{continuation, correct, drafts::ShellContext, dropped_files, steps, versions};
+use super::{continuation, correct, dropped_files, page_states::ShellContext, steps, versions};
 use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
@@ -36,8 +36,8 @@ pub fn finish_tasks(cx: &mut ShellContext<'_>) {
     join::finish_tasks(&mut cx.for_setup());
     folders::finish_tasks(&mut cx.for_setup());
     settings::support::finish_tasks(&mut cx.for_setup());
-    if cx.drafts.recovery_code.poll().error().is_some()
-        && let Some(Err(failure)) = cx.drafts.recovery_code.take()
+    if cx.page_state.recovery_code.poll().error().is_some()
+        && let Some(Err(failure)) = cx.page_state.recovery_code.take()
     {
         cx.show_failure(failure);
     }
@@ -49,7 +49,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         answer::save_and_leave(&mut cx.for_answer());
     }
     if screen != Screen::Discuss {
-        cx.drafts.discuss.page.leave(cx.state.question.as_ref());
+        cx.page_state.discuss.page.leave(cx.state.question.as_ref());
     }
     if screen != Screen::Settings {
         settings::save_and_leave(&mut cx.for_setup());
@@ -63,10 +63,10 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     let review = cx.review().filter(|_| screen == Screen::Result).map(|it| it.id);
     layout::keyed(ui, (screen, cx.state.workspace, review), |ui| draw_page(screen, ui, cx));
     if screen != Screen::Plan {
-        cx.drafts.plan.page.leave();
+        cx.page_state.plan.page.leave();
     }
     if screen != Screen::Result {
-        cx.drafts.result.page.leave();
+        cx.page_state.result.page.leave();
         result::editor::save_and_leave(&mut cx.for_result());
     }
     if !matches!(screen, Screen::Plan | Screen::Result) {
@@ -91,13 +91,13 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
 
 /// Draws the page without the dialogs that every page has.
 fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
-    if cx.drafts.intake.answer_table.covers(screen) {
+    if cx.page_state.intake.answer_table.covers(screen) {
         return answer_table::ui(ui, &mut cx.for_intake());
     }
-    if cx.drafts.setup.frameworks.import.covers(screen) {
+    if cx.page_state.setup.frameworks.import.covers(screen) {
         return frameworks::import::ui(ui, &mut cx.for_setup());
     }
-    if cx.drafts.intake.replies.covers(screen) {
+    if cx.page_state.intake.replies.covers(screen) {
         replies::ui(ui, &mut cx.for_intake());
         return ask::receive_pasted(ui.ctx(), &mut cx.for_collect());
     }
@@ -144,8 +144,8 @@ fn draw_plan(ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
 
 fn sync_activity(cx: &ShellContext<'_>) -> SyncActivity {
     SyncActivity {
-        on_network: cx.drafts.exchange.is_running(),
-        in_folders: cx.drafts.setup.folders.progress().is_some(),
+        on_network: cx.page_state.exchange.is_running(),
+        in_folders: cx.page_state.setup.folders.progress().is_some(),
     }
 }
 
@@ -153,15 +153,15 @@ fn sync_activity(cx: &ShellContext<'_>) -> SyncActivity {
 pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
     match route {
         Route::Step(step) => steps::take(ctx, cx, step),
-        Route::AnswersOf(guest) => cx.drafts.answer.show_answers_of(guest),
-        Route::DevicesOf(member) => cx.drafts.collect.person.unfold(member),
+        Route::AnswersOf(guest) => cx.page_state.answer.show_answers_of(guest),
+        Route::DevicesOf(member) => cx.page_state.collect.person.unfold(member),
         Route::OwnDevices => {
             if let Some(me) = cx.workspace().and_then(|it| it.me) {
-                cx.drafts.collect.person.unfold(me);
+                cx.page_state.collect.person.unfold(me);
             }
             cx.push_effect(Effect::Go(Screen::Collect));
         }
-        Route::Share => cx.drafts.result.share.open(),
+        Route::Share => cx.page_state.result.share.open(),
         Route::Checks => discuss::show_tab(&mut cx.for_discuss(), DiscussTab::Checks),
         Route::AllQuestions => discuss::show_tab(&mut cx.for_discuss(), DiscussTab::AllQuestions),
         Route::RecordCheck(question) => discuss::checks::begin(&mut cx.for_discuss(), &question),
@@ -171,7 +171,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::Ask(member) => collect::action::ask_member(ctx, &mut cx.for_collect(), member),
         Route::NewAction(origin) => plan::add_action(&mut cx.for_plan(), origin),
         Route::CompleteRoutine(routine) => plan::complete_routine(&mut cx.for_plan(), routine),
-        Route::EditAction(action) => cx.drafts.plan.page.open(action),
+        Route::EditAction(action) => cx.page_state.plan.page.open(action),
         Route::Rename(workspace, target, name) => {
             correct::open_name_dialog(cx, workspace, target, &name);
         }
@@ -179,14 +179,14 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::Remedy(remedy, review) => correct::begin_remedy(cx, remedy, review),
         Route::ClearAnswers(member) => correct::clear_answers(cx, member),
         Route::ReplaceRecoveryCode(workspace) => {
-            cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
+            cx.page_state.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
         }
         Route::NextReview => new_review::start_next(&mut cx.for_setup(), None),
         Route::ContinueWorkspace => continuation::open_dialog(cx),
         Route::ChooseSharedFolder => folders::choose_shared(ctx, &mut cx.for_setup()),
         Route::RestoreLocked(path) => restore::open_for_locked(&mut cx.for_setup(), path),
         Route::OpenFile => dropped_files::choose_file(ctx, cx),
-        Route::SyncAndBackup => cx.drafts.setup.exchange.open(),
+        Route::SyncAndBackup => cx.page_state.setup.exchange.open(),
         Route::SaveBundleFor(recipient) => bundles::save_for(&mut cx.for_setup(), recipient),
         Route::ChooseEarlierReview(it) => answer_table::choose_file(ctx, &mut cx.for_intake(), it),
         Route::ReadFile(path) => dropped_files::open_file(ctx, cx, path),

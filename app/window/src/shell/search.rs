@@ -8,7 +8,7 @@ use muster_core::{
 };
 use muster_model::{control::op::RenameTarget, rights::Permission, snapshot::Workspace};
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
     page::remedies,
@@ -250,14 +250,14 @@ fn show_target(cx: &mut ShellContext<'_>, target: SearchTarget) {
                 cx.push_effect(Effect::Go(Screen::Answer));
             }
             cx.shared.filter.clear();
-            cx.drafts.answer.focus_answer();
+            cx.page_state.answer.focus_answer();
         }
         SearchTarget::Share => {
-            cx.drafts.result.share.open();
+            cx.page_state.result.share.open();
             cx.push_effect(Effect::Go(Screen::Result));
         }
         SearchTarget::ReadAs => {
-            cx.drafts.result.page.open(result::ResultDialog::ReadAs);
+            cx.page_state.result.page.open(result::ResultDialog::ReadAs);
             cx.push_effect(Effect::Go(Screen::Result));
         }
         SearchTarget::RenameWorkspace => {
@@ -268,14 +268,14 @@ fn show_target(cx: &mut ShellContext<'_>, target: SearchTarget) {
         SearchTarget::EditReview => correct::open_review_dialog(cx),
         SearchTarget::Remedy(remedy, review) => correct::begin_remedy(cx, remedy, review),
         SearchTarget::Person(member) => {
-            cx.drafts.collect.person.unfold(member);
+            cx.page_state.collect.person.unfold(member);
             cx.push_effect(Effect::Go(Screen::Collect));
         }
         SearchTarget::Action(id) => {
             let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
             let plan = workspace.plans.get(&review.assessment);
             if let Some(action) = plan.and_then(|it| it.actions.get(&id)) {
-                cx.drafts.plan.page.open(action.id);
+                cx.page_state.plan.page.open(action.id);
                 cx.push_effect(Effect::Go(Screen::Plan));
             }
         }

@@ -15,7 +15,7 @@ use muster_model::{
 };
 use muster_system::local_time;
 
-use super::{drafts::ShellContext, status};
+use super::{page_states::ShellContext, status};
 use crate::{
     command::{Effect, WindowCommand},
     page::{menus, next_step::quarter_hour},
@@ -134,9 +134,9 @@ fn cached_badge(screen: Screen, cx: &mut ShellContext<'_>) -> Arc<Option<String>
         return Arc::new(badge(screen, cx));
     };
     let key = (cx.review().map(|it| it.id), quarter_hour(cx));
-    let mut memo = cx.drafts.badges.remove(&screen).unwrap_or_default();
+    let mut memo = cx.page_state.badges.remove(&screen).unwrap_or_default();
     let badge = memo.get_or_compute(synced, key, || badge(screen, cx));
-    cx.drafts.badges.insert(screen, memo);
+    cx.page_state.badges.insert(screen, memo);
     badge
 }
 

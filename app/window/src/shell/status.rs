@@ -7,7 +7,7 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 
-use super::{devices, drafts::ShellContext, sidebar::SidebarWidth};
+use super::{devices, page_states::ShellContext, sidebar::SidebarWidth};
 use crate::{
     command::{Effect, WindowCommand},
     page::rights::shown_safety,

@@ -3,7 +3,7 @@
 use muster_core::{navigation::screen::Screen, next_step::NextStep};
 use muster_intake::response::waiting;
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     answer,
     collect::{
@@ -63,13 +63,13 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
             if let (Screen::Collect, Some(review)) = (cx.state.screen, cx.review()) {
                 return on_collect(cx, CollectAction::Submit(review.id));
             }
-            cx.drafts.answer.show_answers_of(None);
+            cx.page_state.answer.show_answers_of(None);
             answer::send(&mut cx.for_answer());
         }
         NextStep::EmailAnswers => cx.route(Route::EmailAnswers),
         NextStep::EndCollecting { .. } => cx.route(Route::EndCollecting),
         NextStep::Rate { question, page, .. } => {
-            cx.drafts.answer.show_answers_of(None);
+            cx.page_state.answer.show_answers_of(None);
             cx.effects.extend([Effect::ShowQuestion(Some(question)), Effect::Go(page)]);
         }
         NextStep::Discuss(_) => go(cx, Screen::Discuss),

@@ -7,7 +7,7 @@ use muster_base::{
 use muster_model::snapshot::Workspace;
 use serde::{Deserialize, Serialize};
 
-use crate::{answer, discuss, setup::new_review, shell::drafts::PageDrafts};
+use crate::{answer, discuss, setup::new_review, shell::page_states::ShellState};
 
 /// Unsaved input of one workspace.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -42,7 +42,7 @@ impl UnsavedText {
     }
 }
 
-impl PageDrafts {
+impl ShellState {
     /// Returns the unsaved input for `workspace`, without input for removed reviews.
     pub fn unsaved(&self, workspace: &Workspace) -> UnsavedText {
         let (agreements, comments) = self.discuss.page.unsaved(workspace.id);

@@ -8,7 +8,7 @@ use muster_core::{
 };
 use muster_model::rights::{Permission, refusal::Refusal};
 
-use super::drafts::ShellContext;
+use super::page_states::ShellContext;
 use crate::{
     theme,
     widgets::{feedback, layout, text},

@@ -5,14 +5,14 @@ use muster_sync::format::relay::Relay;
 
 /// Input of the dialog.
 #[derive(Debug)]
-pub struct RelayDraft {
+pub struct RelayInput {
     /// Address of the relay.
     pub url: String,
     /// Access token.
     pub token: String,
 }
 
-impl RelayDraft {
+impl RelayInput {
     /// Fills the form with the saved relay.
     pub fn new(saved: Option<&Relay>) -> Self {
         let url = saved.map(|it| it.url.to_string()).unwrap_or_default();
@@ -48,14 +48,14 @@ mod tests {
             url: "https://relay.example.org".parse().unwrap(),
             token: Some("open-sesame".parse().unwrap()),
         };
-        let mut draft = RelayDraft::new(Some(&saved));
+        let mut input = RelayInput::new(Some(&saved));
         let known = [saved.clone()];
-        assert_eq!(draft.parse(&known), Some(Ok(saved)));
-        draft.url = "https://elsewhere.example.org".to_owned();
-        assert_eq!(draft.parse(&known).unwrap().unwrap().token, None);
-        draft.url = "relay".to_owned();
-        assert!(draft.parse(&known).unwrap().is_err());
-        draft.url.clear();
-        assert_eq!(draft.parse(&known), None);
+        assert_eq!(input.parse(&known), Some(Ok(saved)));
+        input.url = "https://elsewhere.example.org".to_owned();
+        assert_eq!(input.parse(&known).unwrap().unwrap().token, None);
+        input.url = "relay".to_owned();
+        assert!(input.parse(&known).unwrap().is_err());
+        input.url.clear();
+        assert_eq!(input.parse(&known), None);
     }
 }

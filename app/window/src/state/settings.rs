@@ -39,13 +39,14 @@ pub struct WindowSettings {
     pub me: String,
 }
 
-/// The way in which a draft gets into the user's mail program.
+/// The way in which a mail gets into the user's mail program.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MailWay {
     /// Its file is opened.
     #[default]
-    Draft,
+    #[serde(rename = "draft")]
+    File,
     /// A link opens a new mail.
     NewMail,
     /// Its text is copied.
@@ -56,7 +57,7 @@ impl MailWay {
     /// Returns the programs that it suits.
     pub fn label(self) -> &'static str {
         match self {
-            Self::Draft => tr!("ask-way-draft"),
+            Self::File => tr!("ask-way-draft"),
             Self::NewMail => tr!("ask-way-new-mail"),
             Self::Copy => tr!("ask-way-copy"),
         }
@@ -65,7 +66,7 @@ impl MailWay {
     /// Returns the text of the button for the mail to `name`.
     pub fn describe(self, name: &str) -> String {
         match self {
-            Self::Draft => tr!("ask-open-for", name = name),
+            Self::File => tr!("ask-open-for", name = name),
             Self::NewMail => tr!("ask-new-mail-to", name = name),
             Self::Copy => tr!("ask-copy-for", name = name),
         }

@@ -134,7 +134,7 @@ pub fn return_focus(ctx: &Context) {
 #[derive(Debug, Clone, Copy, Default)]
 struct UnsavedMark;
 
-/// Mark in egui's memory: the dialog that is being drawn holds text that is stored as a draft.
+/// Mark in egui's memory: the dialog that is being drawn holds text that survives a restart.
 #[derive(Debug, Clone, Copy, Default)]
 struct StoredText;
 
@@ -153,7 +153,7 @@ pub fn take_unsaved_mark(ctx: &Context) -> bool {
     take_mark::<UnsavedMark>(ctx)
 }
 
-/// Marks the dialog drawn into `ui` as holding text that is stored as a draft, even if the text was typed before the
+/// Marks the dialog drawn into `ui` as holding text that survives a restart, even if the text was typed before the
 /// dialog opened. Escape asks before it discards the text. Closing the window keeps it.
 pub fn mark_stored_text(ui: &Ui) {
     ui.data_mut(|it| it.insert_temp(Id::NULL, StoredText));

@@ -52,7 +52,7 @@ fn an_answer_is_the_same_on_every_device() {
     };
     let answers = [(question("gov"), Some(whole.clone())), (question("ops"), None)];
     let edit = decode(A, &Lane(&here).prepare_edit(Timestamp(77), &answers).unwrap());
-    assert!(here.is_empty(), "a draft alone changes nothing");
+    assert!(here.is_empty(), "a prepared edit alone changes nothing");
     assert_eq!(here.apply_edits([&edit]), BTreeMap::new());
     assert_eq!(there.apply_edits([&edit, &edit]), BTreeMap::new());
     assert_eq!(there.apply_edits([&edit]), BTreeMap::new());
@@ -75,7 +75,7 @@ fn concurrent_answers_are_a_conflict_until_a_later_answer_settles_it() {
     phone.apply_edits([&at_desk]);
     assert_eq!(Lane(&computer).answers(), Lane(&phone).answers());
     assert!(Lane(&computer).answers()[&question("gov")].is_conflict());
-    let back = draft(&phone, B, "gov", None);
+    let back = prepare_answer(&phone, B, "gov", None);
     phone.apply_edits([&back]);
     computer.apply_edits([&back]);
     assert_eq!(lane_text(&computer), lane_text(&phone));
@@ -127,17 +127,17 @@ fn an_edit_waits_for_its_parents() {
 }
 
 #[test]
-fn empty_duplicate_and_oversized_drafts_are_refused() {
+fn empty_duplicate_and_oversized_edits_are_refused() {
     let lane = new_lane();
-    let draft = |answers: Vec<_>| Lane(&lane).prepare_edit(Timestamp(1), &answers).map(drop);
+    let prepare = |answers: Vec<_>| Lane(&lane).prepare_edit(Timestamp(1), &answers).map(drop);
     let twice = vec![(question("gov"), None), (question("gov"), Some(option("one")))];
-    assert_eq!(draft(Vec::new()), Err(InvalidEdit::Empty));
-    assert_eq!(draft(twice), Err(InvalidEdit::Twice(question("gov"))));
+    assert_eq!(prepare(Vec::new()), Err(InvalidEdit::Empty));
+    assert_eq!(prepare(twice), Err(InvalidEdit::Twice(question("gov"))));
     let long = Answer { note: "x".repeat(300_000), ..option("one") };
-    assert_eq!(draft(vec![(question("gov"), Some(long))]), Err(InvalidEdit::TooLarge));
+    assert_eq!(prepare(vec![(question("gov"), Some(long))]), Err(InvalidEdit::TooLarge));
     let many = |n| (0..n).map(|i| (question(&format!("area.{i}")), Some(option("two")))).collect();
-    assert_eq!(draft(many(5_001)), Err(InvalidEdit::TooLarge));
-    assert_eq!(draft(many(1_196)), Ok(()), "a whole questionnaire fits");
+    assert_eq!(prepare(many(5_001)), Err(InvalidEdit::TooLarge));
+    assert_eq!(prepare(many(1_196)), Ok(()), "a whole questionnaire fits");
 }
 
 #[test]

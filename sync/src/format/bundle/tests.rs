@@ -14,7 +14,7 @@ use super::{
     open_bundle, pack_bundle,
 };
 use crate::format::{
-    envelope::{EnvelopeDraft, EnvelopeKind, seal_envelope},
+    envelope::{EnvelopeKind, HeaderFields, seal_envelope},
     index::{EnvelopeIndex, IndexEntry},
     keys::{ContentKey, KEYS_STREAM, identity::Identity},
     receipt::Holdings,
@@ -32,7 +32,7 @@ fn ana() -> Identity {
 
 fn records() -> Vec<Vec<u8>> {
     let key = ContentKey::from_bytes([3; 32]);
-    let draft = EnvelopeDraft {
+    let fields = HeaderFields {
         seq: 1,
         prev: EnvelopeId::from_bytes([0; 32]),
         stream: KEYS_STREAM,
@@ -40,7 +40,7 @@ fn records() -> Vec<Vec<u8>> {
         nonce: [4; 24],
     };
     let sealed =
-        seal_envelope(ana().signer(), Some(workspace_id()), &draft, &key, b"payload").unwrap();
+        seal_envelope(ana().signer(), Some(workspace_id()), &fields, &key, b"payload").unwrap();
     vec![sealed.record().to_vec()]
 }
 

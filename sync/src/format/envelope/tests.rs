@@ -14,14 +14,14 @@ fn key() -> ContentKey {
 }
 
 fn genesis() -> VerifiedEnvelope {
-    let draft = EnvelopeDraft {
+    let fields = HeaderFields {
         seq: 1,
         prev: NO_PREV,
         stream: StreamId::CONTROL,
         kind: EnvelopeKind::Control,
         nonce: [3; 24],
     };
-    seal_envelope(&ann(), None, &draft, &key(), b"a workspace").unwrap()
+    seal_envelope(&ann(), None, &fields, &key(), b"a workspace").unwrap()
 }
 
 fn workspace() -> WorkspaceId {
@@ -34,8 +34,8 @@ fn lane_envelope(payload: &[u8]) -> VerifiedEnvelope {
 
 fn second_envelope(kind: EnvelopeKind, payload: &[u8]) -> VerifiedEnvelope {
     let stream = StreamId::from_bytes([5; 16]);
-    let draft = EnvelopeDraft { seq: 2, prev: genesis().id(), stream, kind, nonce: [4; 24] };
-    seal_envelope(&ann(), Some(workspace()), &draft, &key(), payload).unwrap()
+    let fields = HeaderFields { seq: 2, prev: genesis().id(), stream, kind, nonce: [4; 24] };
+    seal_envelope(&ann(), Some(workspace()), &fields, &key(), payload).unwrap()
 }
 
 /// Returns altered bytes with a valid checksum, as an attacker would write them.
@@ -150,14 +150,14 @@ fn a_bare_envelope_proves_its_position_and_reveals_nothing() {
 fn only_free_text_can_go_without_its_content() {
     for kind in (0..=u8::MAX).map(EnvelopeKind::from_byte) {
         let can_be_bare = kind == EnvelopeKind::FreeText;
-        let draft = EnvelopeDraft {
+        let fields = HeaderFields {
             seq: 2,
             prev: genesis().id(),
             stream: StreamId::CONTROL,
             kind,
             nonce: [4; 24],
         };
-        let sent = seal_envelope(&ann(), Some(workspace()), &draft, &key(), b"?").unwrap();
+        let sent = seal_envelope(&ann(), Some(workspace()), &fields, &key(), b"?").unwrap();
         assert_eq!(sent.without_payload().is_bare(), can_be_bare, "{kind:?}");
         // Nor can another device remove the content.
         let parts = RecordParts::of_record(sent.record()).unwrap();
@@ -240,14 +240,14 @@ fn an_invalid_log_position_is_rejected() {
 
 #[test]
 fn an_unknown_kind_is_kept() {
-    let draft = EnvelopeDraft {
+    let fields = HeaderFields {
         seq: 2,
         prev: genesis().id(),
         stream: StreamId::CONTROL,
         kind: EnvelopeKind::Other(77),
         nonce: [4; 24],
     };
-    let sent = seal_envelope(&ann(), Some(workspace()), &draft, &key(), b"?").unwrap();
+    let sent = seal_envelope(&ann(), Some(workspace()), &fields, &key(), b"?").unwrap();
     let received = SealedEnvelope::parse(sent.record()).unwrap().verify(workspace()).unwrap();
     assert_eq!(received.header().kind, EnvelopeKind::Other(77));
     for byte in 0..=u8::MAX {
@@ -303,14 +303,14 @@ fn the_longest_payload_fits_and_one_byte_more_does_not() {
     assert_eq!(received.open_payload(&key()).unwrap().len(), MAX_PAYLOAD);
     assert_eq!(lane_envelope(b"").record().len(), MIN_RECORD);
 
-    let draft = EnvelopeDraft {
+    let fields = HeaderFields {
         seq: 2,
         prev: genesis().id(),
         stream: StreamId::CONTROL,
         kind: EnvelopeKind::Pack,
         nonce: [4; 24],
     };
-    let more = seal_envelope(&ann(), Some(workspace()), &draft, &key(), &vec![0; MAX_PAYLOAD + 1]);
+    let more = seal_envelope(&ann(), Some(workspace()), &fields, &key(), &vec![0; MAX_PAYLOAD + 1]);
     assert_eq!(more, Err(EnvelopeFlaw::TooLarge(MAX_PAYLOAD + 1)));
     let huge = [u32::MAX.to_be_bytes().as_slice(), &[0; 600]].concat();
     assert_eq!(SealedEnvelope::parse(&huge), Err(EnvelopeFlaw::Damaged));
@@ -320,8 +320,8 @@ fn the_longest_payload_fits_and_one_byte_more_does_not() {
 fn a_workspace_begins_with_a_control_envelope_only() {
     for (seq, kind) in [(2, EnvelopeKind::Control), (1, EnvelopeKind::Lane)] {
         let prev = if seq == 1 { NO_PREV } else { genesis().id() };
-        let draft = EnvelopeDraft { seq, prev, stream: StreamId::CONTROL, kind, nonce: [3; 24] };
-        let sealed = seal_envelope(&ann(), None, &draft, &key(), b"").unwrap();
+        let fields = HeaderFields { seq, prev, stream: StreamId::CONTROL, kind, nonce: [3; 24] };
+        let sealed = seal_envelope(&ann(), None, &fields, &key(), b"").unwrap();
         assert!(
             SealedEnvelope::parse(sealed.record()).unwrap().verify(sealed.workspace()).is_err()
         );

@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use zeroize::Zeroizing;
 
 use super::{
-    EnvelopeDraft, EnvelopeHeader, EnvelopeKind, NO_PREV, SealedEnvelope, VerifiedEnvelope,
+    EnvelopeHeader, EnvelopeKind, HeaderFields, NO_PREV, SealedEnvelope, VerifiedEnvelope,
     seal_envelope,
 };
 use crate::format::{
@@ -82,13 +82,13 @@ impl EditToSend {
     }
 }
 
-pub(super) fn local_header(stream: StreamId, kind: EnvelopeKind, nonce: [u8; 24]) -> EnvelopeDraft {
-    EnvelopeDraft { seq: 1, prev: NO_PREV, stream, kind, nonce }
+pub(super) fn local_header(stream: StreamId, kind: EnvelopeKind, nonce: [u8; 24]) -> HeaderFields {
+    HeaderFields { seq: 1, prev: NO_PREV, stream, kind, nonce }
 }
 
 pub(super) fn seal_locally(
     content: &impl Serialize,
-    header: &EnvelopeDraft,
+    header: &HeaderFields,
     author: &Signer,
     key: &LocalKey,
 ) -> Result<Vec<u8>, EnvelopeFlaw> {

@@ -22,7 +22,7 @@ use crate::{
         open_workspace::OpenWorkspace,
         opening,
         state::NodeEvent,
-        workspace_dir::{WorkspaceDir, draft},
+        workspace_dir::{WorkspaceDir, unsaved_text},
     },
     replica::{Replica, WorkspaceFounding},
     transport::net::ProxyUrl,
@@ -190,24 +190,32 @@ impl NodeActor {
         Ok(())
     }
 
-    pub(in crate::node) fn save_draft(
+    pub(in crate::node) fn store_unsaved_text(
         &self,
         id: WorkspaceId,
         bytes: &[u8],
     ) -> Result<(), CommandError> {
-        let (dir, key) = self.draft_location(id)?;
-        draft::write_draft(&dir, &key, bytes)
-            .inspect_err(|_| self.context.send_event(NodeEvent::DraftNotStored { workspace: id }))
-            .map_err(|source| CommandError::DataDir { path: dir.draft_path(), source })
+        let (dir, key) = self.unsaved_text_location(id)?;
+        unsaved_text::write_unsaved_text(&dir, &key, bytes)
+            .inspect_err(|_| {
+                self.context.send_event(NodeEvent::UnsavedTextNotStored { workspace: id });
+            })
+            .map_err(|source| CommandError::DataDir { path: dir.unsaved_text_path(), source })
     }
 
-    pub(in crate::node) fn read_draft(&self, id: WorkspaceId) -> Result<Vec<u8>, CommandError> {
-        let (dir, key) = self.draft_location(id)?;
-        Ok(draft::read_draft(&dir, &key))
+    pub(in crate::node) fn read_unsaved_text(
+        &self,
+        id: WorkspaceId,
+    ) -> Result<Vec<u8>, CommandError> {
+        let (dir, key) = self.unsaved_text_location(id)?;
+        Ok(unsaved_text::read_unsaved_text(&dir, &key))
     }
 
-    /// Returns the folder and the key for the draft of a workspace.
-    fn draft_location(&self, id: WorkspaceId) -> Result<(WorkspaceDir, LocalKey), CommandError> {
+    /// Returns the folder and the key for the unsaved text of a workspace.
+    fn unsaved_text_location(
+        &self,
+        id: WorkspaceId,
+    ) -> Result<(WorkspaceDir, LocalKey), CommandError> {
         let open = self.open_workspaces.get(&id).ok_or(CommandError::NoWorkspace)?;
         Ok((open.dir.clone(), open.replica.identity().local_key()))
     }

@@ -1,4 +1,4 @@
-//! Commands that protect the key file, keep the recovery code of a new workspace, and remove mail drafts.
+//! Commands that protect the key file, keep the recovery code of a new workspace, and remove outgoing mails.
 
 use std::path::Path;
 
@@ -68,12 +68,12 @@ impl NodeActor {
         }
     }
 
-    /// Removes mail drafts whose time is over, also those of locked workspaces.
-    pub(super) fn remove_old_mail_drafts(&mut self) {
-        let kind = StepKind::DeleteMailDrafts;
+    /// Removes outgoing mails whose time is over, also those of locked workspaces.
+    pub(super) fn remove_old_outgoing_mails(&mut self) {
+        let kind = StepKind::DeleteOutgoingMails;
         self.unfinished.retain(|it| it.kind != kind);
         for dir in self.workspace_dirs().unwrap_or_default() {
-            if let Err(err) = dir.remove_old_mail_drafts(clock::now()) {
+            if let Err(err) = dir.remove_old_outgoing_mails(clock::now()) {
                 let path = dir.folder().join(REQUESTS_FOLDER);
                 self.unfinished.push(UnfinishedStep::new(dir.workspace(), kind, path, &err));
             }
@@ -89,9 +89,9 @@ impl NodeActor {
         }
     }
 
-    pub(in crate::node) fn remove_mail_drafts(&self) -> Result<(), CommandError> {
+    pub(in crate::node) fn remove_outgoing_mails(&self) -> Result<(), CommandError> {
         self.workspace_dirs()?.iter().try_for_each(|dir| {
-            dir.remove_mail_drafts()
+            dir.remove_outgoing_mails()
                 .map_err(|source| CommandError::DataDir { path: dir.folder().to_owned(), source })
         })
     }

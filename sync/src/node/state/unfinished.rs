@@ -22,8 +22,8 @@ pub enum StepKind {
     DeleteErasedFiles,
     /// Deleting an unprotected copy of a protected key.
     DeleteKeyCopy,
-    /// Deleting mail drafts, which aren't encrypted, once their time is over.
-    DeleteMailDrafts,
+    /// Deleting outgoing mails, which aren't encrypted, once their time is over.
+    DeleteOutgoingMails,
     /// Storing keys for other members, for example after a removal or a reveal.
     DistributeKeys,
 }
@@ -59,8 +59,8 @@ impl UnfinishedStep {
             StepKind::DeleteKeyCopy => {
                 tracing::warn!(%err, "an unprotected key is still on the disk");
             }
-            StepKind::DeleteMailDrafts => {
-                tracing::warn!(%err, "old mail drafts are still on the disk");
+            StepKind::DeleteOutgoingMails => {
+                tracing::warn!(%err, "old outgoing mails are still on the disk");
             }
             StepKind::DistributeKeys => tracing::warn!(%err, "keys could not be stored"),
         }

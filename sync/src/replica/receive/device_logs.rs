@@ -16,7 +16,7 @@ use crate::{
     format::{
         crypto_provider::CryptoProvider,
         envelope::{
-            EnvelopeDraft, EnvelopeHeader, EnvelopeKind, NO_PREV, VerifiedEnvelope, seal_envelope,
+            EnvelopeHeader, EnvelopeKind, HeaderFields, NO_PREV, VerifiedEnvelope, seal_envelope,
         },
         keys::{ContentKey, identity::Identity},
     },
@@ -57,8 +57,8 @@ impl LogWriter<'_> {
         let seq = self.head.seq.saturating_add(1);
         let prev = self.head.id;
         let nonce = self.crypto.random_bytes()?;
-        let draft = EnvelopeDraft { seq, prev, stream, kind, nonce };
-        let sealed = seal_envelope(self.identity.signer(), self.workspace, &draft, key, payload);
+        let fields = HeaderFields { seq, prev, stream, kind, nonce };
+        let sealed = seal_envelope(self.identity.signer(), self.workspace, &fields, key, payload);
         let envelope = sealed.map_err(|flaw| WriteError::Refused(Refusal::Envelope(flaw)))?;
         self.head = LogHead { seq, id: envelope.id() };
         Ok(envelope)

@@ -416,7 +416,7 @@ impl Replica {
         let streams = members.flat_map(|member| scopes.map(|it| it.of(*member).id())).collect();
         let mut rest = self.state.erasures.remaining_in(&streams);
         let mut ids = Vec::new();
-        // An order without envelopes still erases mail drafts, and ends the wait for replies.
+        // An order without envelopes still erases outgoing mails, and ends the wait for replies.
         while ids.is_empty() || !rest.is_empty() {
             let envelopes = rest.split_off(rest.len().saturating_sub(MAX_ERASED_AT_ONCE));
             ids.push(self.write_erasure_order(ControlOp::EraseNotes { review, envelopes }, now)?);

@@ -59,7 +59,7 @@ impl AskRow {
             is_request: letter == Letter::Request,
             shares_mail: letter == Letter::Thanks,
             has_muster: !workspace.is_guest(member),
-            is_opened: status.is_opened && status.draft == Some(letter),
+            is_opened: status.is_opened && status.unsent_letter == Some(letter),
             ..Self::default()
         }
     }
@@ -121,7 +121,7 @@ pub fn rows_to_tell(
     }
     let to_row = |member| {
         let mut row = AskRow::of_member(workspace, review, book, member, Letter::Thanks);
-        // An earlier draft may lack their latest actions.
+        // An earlier mail may lack their latest actions.
         row.is_opened = false;
         let state = ContactStatus::new(&book.contacts, review.id, member).state;
         if state == ContactState::Bounced {

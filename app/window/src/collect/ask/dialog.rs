@@ -1,4 +1,4 @@
-//! Draws the dialog for asking: a row for each person, and a primary button that opens the next draft.
+//! Draws the dialog for asking: a row for each person, and a primary button that opens the next mail.
 
 use egui::Ui;
 use muster_core::text::{advice::Advice, i18n::tr};
@@ -8,7 +8,7 @@ use super::{
     data::{self, MailPart, RequestMedium},
 };
 use crate::{
-    collect::Drafts,
+    collect::PageState,
     command::Effect,
     page::PageContext,
     route::Route,
@@ -29,7 +29,7 @@ const BUTTON: f32 = 48.0;
 
 impl AskDialog {
     /// Draws the dialog. Returns it while it stays open.
-    pub(super) fn ui(mut self, ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) -> Option<Self> {
+    pub(super) fn ui(mut self, ui: &mut Ui, cx: &mut PageContext<'_, PageState>) -> Option<Self> {
         self.advance(ui.ctx(), cx);
         self.follow_saving(cx);
         self.update_form(cx);
@@ -169,11 +169,16 @@ impl AskDialog {
     }
 
     /// Draws the choice of the mail program, and offers the parts of the current mail that it doesn't get by itself.
-    fn draw_way(&mut self, ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, problem: Option<&str>) {
+    fn draw_way(
+        &mut self,
+        ui: &mut Ui,
+        cx: &mut PageContext<'_, PageState>,
+        problem: Option<&str>,
+    ) {
         if self.medium == RequestMedium::Sheets || self.rows.is_empty() || self.needs_form_file() {
             return;
         }
-        let ways = [MailWay::Draft, MailWay::NewMail, MailWay::Copy].map(|it| (it, it.label()));
+        let ways = [MailWay::File, MailWay::NewMail, MailWay::Copy].map(|it| (it, it.label()));
         let mut way = cx.state.settings.mail_way;
         if picker::one_of(ui, tr!("ask-way"), &mut way, ways) {
             cx.push_effect(Effect::ChangeSetting(SettingChange::MailWay(way)));
@@ -195,9 +200,9 @@ impl AskDialog {
                 }
             });
         }
-        if way != MailWay::Draft
+        if way != MailWay::File
             && let Some(file) = self.file_of(self.current)
-            && let Some(attached) = file.draft.as_ref().and_then(|it| it.attachment.as_ref())
+            && let Some(attached) = file.mail.as_ref().and_then(|it| it.attachment.as_ref())
             && Button::link(&tr!("ask-attach-sheet", name = &attached.name))
                 .icon(icon::PAPERCLIP)
                 .ui(ui)
@@ -214,7 +219,7 @@ impl AskDialog {
     fn draw_buttons(
         &mut self,
         ui: &mut Ui,
-        cx: &mut PageContext<'_, Drafts>,
+        cx: &mut PageContext<'_, PageState>,
         problem: Option<&str>,
     ) -> Option<bool> {
         let next = self.rows.iter().position(|it| !it.is_opened);
@@ -261,7 +266,7 @@ impl AskDialog {
         None
     }
 
-    fn draw_menu(&mut self, ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    fn draw_menu(&mut self, ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         let is_chosen = |ui: &mut Ui, label| picker::list_entry(ui, false, label).clicked();
         if self.medium == RequestMedium::Mails {
             if self.opening.is_none()

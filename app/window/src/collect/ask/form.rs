@@ -13,7 +13,7 @@ use muster_sync::format::request_book::{FormOutline, FormTool, RequestBook};
 
 use super::AskDialog;
 use crate::{
-    collect::Drafts,
+    collect::PageState,
     files,
     page::PageContext,
     task::Task,
@@ -41,7 +41,7 @@ impl FormFields {
 
 impl AskDialog {
     /// Returns the form, if it was saved for the chosen tool and has the questions of all who are to use it.
-    fn saved_form(&self, cx: &PageContext<'_, Drafts>) -> Option<&FormOutline> {
+    fn saved_form(&self, cx: &PageContext<'_, PageState>) -> Option<&FormOutline> {
         let tool = self.form.as_ref()?.tool;
         let shown = cx.shown()?;
         let saved = self.book.form(shown.review.id)?;
@@ -58,7 +58,7 @@ impl AskDialog {
     }
 
     /// Looks up whether the form is saved.
-    pub(super) fn update_form(&mut self, cx: &PageContext<'_, Drafts>) {
+    pub(super) fn update_form(&mut self, cx: &PageContext<'_, PageState>) {
         let steps = self.saved_form(cx).map(form::describe_steps);
         if let Some(fields) = &mut self.form {
             fields.steps = steps;
@@ -74,7 +74,7 @@ impl AskDialog {
     }
 
     /// Changes all guests from mail to the form, or back.
-    pub(super) fn toggle_form(&mut self, cx: &PageContext<'_, Drafts>) {
+    pub(super) fn toggle_form(&mut self, cx: &PageContext<'_, PageState>) {
         if self.form.take().is_none() {
             self.form = cx.review().map(|it| FormFields::new(&self.book, it.id));
         }
@@ -108,7 +108,7 @@ impl AskDialog {
     }
 
     /// Writes the file once its place is chosen, and takes over the form once it is written.
-    pub(super) fn follow_saving(&mut self, cx: &mut PageContext<'_, Drafts>) {
+    pub(super) fn follow_saving(&mut self, cx: &mut PageContext<'_, PageState>) {
         let (Some(mut ask), Some(fields)) = (self.to_case(cx), &mut self.form) else { return };
         if let Some(path) = fields.choosing.take_value() {
             ask.members.retain(|(member, _)| {
@@ -120,7 +120,7 @@ impl AskDialog {
             cx.show_done(outcome.headline);
             self.book = outcome.facts.book;
             fields.link = self.book.forms.last().map(|it| it.link.clone()).unwrap_or_default();
-            cx.drafts.page.show_requests(Arc::clone(&self.book));
+            cx.page_state.page.show_requests(Arc::clone(&self.book));
             self.start_over();
         }
     }

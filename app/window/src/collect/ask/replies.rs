@@ -16,7 +16,7 @@ use muster_system::local_time;
 
 use crate::{
     bridge::requests::ReadRequestBook,
-    collect::Drafts,
+    collect::PageState,
     command::Effect,
     files,
     page::{PageContext, rights},
@@ -46,7 +46,7 @@ pub(super) enum ReplySource {
     Pasted(String),
 }
 
-impl super::AskDraft {
+impl super::AskState {
     /// Returns whether replies are being read. Further files have to wait.
     pub(crate) fn is_reading(&self) -> bool {
         matches!(self.replies, ReadingStage::Waiting(..) | ReadingStage::Reading(_))
@@ -54,18 +54,18 @@ impl super::AskDraft {
 }
 
 /// Reads replies from files and folders, and shows what they would change.
-pub fn receive_replies(ctx: &Context, cx: &mut PageContext<'_, Drafts>, paths: Vec<PathBuf>) {
+pub fn receive_replies(ctx: &Context, cx: &mut PageContext<'_, PageState>, paths: Vec<PathBuf>) {
     // Files that arrive before the reading begins share a preview.
-    if let ReadingStage::Received(ReplySource::Files(earlier)) = &mut cx.drafts.ask.replies {
+    if let ReadingStage::Received(ReplySource::Files(earlier)) = &mut cx.page_state.ask.replies {
         earlier.extend(paths);
     } else {
-        cx.drafts.ask.replies = ReadingStage::Received(ReplySource::Files(paths));
+        cx.page_state.ask.replies = ReadingStage::Received(ReplySource::Files(paths));
     }
     ctx.request_repaint();
 }
 
 /// Previews a text that is pasted while no field has the focus.
-pub fn receive_pasted(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
+pub fn receive_pasted(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
     let pasted = |event: &Event| {
         let Event::Paste(text) = event else { return None };
         (!text.trim().is_empty()).then(|| text.clone())
@@ -77,18 +77,18 @@ pub fn receive_pasted(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
         if cx.state.screen == Screen::Plan && text.lines().take(2).all(|it| it.contains('\t')) {
             return cx.show_warning(tr!("plan-pasted-cells"), "");
         }
-        cx.drafts.ask.replies = ReadingStage::Received(ReplySource::Pasted(text));
+        cx.page_state.ask.replies = ReadingStage::Received(ReplySource::Pasted(text));
     }
 }
 
 /// Asks for files with replies, and previews them.
-pub fn choose_reply(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
+pub fn choose_reply(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
     let choosing = files::choose_files(ctx, tr!("ask-replies"));
-    cx.drafts.ask.replies = ReadingStage::Picking(choosing);
+    cx.page_state.ask.replies = ReadingStage::Picking(choosing);
 }
 
 /// Previews a reply that was opened with Muster. If no workspace is shown, asks the user to open one.
-pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
+pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     if cx.workspace().is_none() && cx.node_state.loading_count == 0 {
         let headline = tr!("ask-open-workspace").to_owned();
         cx.push_effect(Effect::ShowMessage(ToastKind::Warning, headline, String::new()));
@@ -97,21 +97,21 @@ pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf
 }
 
 /// Takes the next step, if it is due.
-pub(super) fn advance(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
-    let stage = std::mem::take(&mut cx.drafts.ask.replies);
+pub(super) fn advance(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
+    let stage = std::mem::take(&mut cx.page_state.ask.replies);
     let before = std::mem::discriminant(&stage);
     match next_stage(ctx, cx, stage) {
-        Ok(next) => cx.drafts.ask.replies = next,
+        Ok(next) => cx.page_state.ask.replies = next,
         Err(sentence) => cx.show_failure(Advice::new(sentence, "")),
     }
-    if before != std::mem::discriminant(&cx.drafts.ask.replies) {
+    if before != std::mem::discriminant(&cx.page_state.ask.replies) {
         ctx.request_repaint();
     }
 }
 
 fn next_stage(
     ctx: &Context,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     stage: ReadingStage,
 ) -> Result<ReadingStage, String> {
     match stage {
@@ -146,7 +146,7 @@ fn next_stage(
 
 fn begin_reading(
     ctx: &Context,
-    cx: &PageContext<'_, Drafts>,
+    cx: &PageContext<'_, PageState>,
     source: ReplySource,
     book: Arc<RequestBook>,
 ) -> Result<ReadingStage, String> {
@@ -176,7 +176,7 @@ fn begin_reading(
 
 /// Opens the page of replies. Those that name no review are for the one shown.
 fn show_replies(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     mut received: ReceivedFiles,
 ) -> Result<(), String> {
     let mut problems: Vec<String> = received.problems.iter().map(describe::file_problem).collect();

@@ -1,4 +1,4 @@
-//! Writes the drafts of the dialog, hands them to the user's mail program, and notes which were opened and sent.
+//! Writes the mails of the dialog, hands them to the user's mail program, and notes which were opened and sent.
 
 use std::{sync::Arc, time::Duration};
 
@@ -23,7 +23,7 @@ use super::{
 };
 use crate::{
     bridge::requests::NoteBundleSaved,
-    collect::{Drafts, action::record_contacts},
+    collect::{PageState, action::record_contacts},
     command::Effect,
     files,
     page::PageContext,
@@ -35,11 +35,11 @@ const START_TIME: Duration = Duration::from_secs(2);
 
 impl AskDialog {
     /// Returns the use case that writes to respondents.
-    pub(super) fn to_case(&self, cx: &PageContext<'_, Drafts>) -> Option<Ask> {
+    pub(super) fn to_case(&self, cx: &PageContext<'_, PageState>) -> Option<Ask> {
         let shown = cx.shown()?;
         let is_sheets = self.medium == RequestMedium::Sheets;
         let (target, overwrite) = if is_sheets {
-            (AskTarget::Sheets(cx.drafts.ask.folder.value()?.clone()), Overwrite::Never)
+            (AskTarget::Sheets(cx.page_state.ask.folder.value()?.clone()), Overwrite::Never)
         } else {
             (AskTarget::Outbox(cx.state.workspace_folder().unwrap_or_default()), Overwrite::Allowed)
         };
@@ -72,7 +72,7 @@ impl AskDialog {
     }
 
     /// Returns the reason why the files can't be written, if there is one.
-    pub(super) fn find_problem(&self, cx: &PageContext<'_, Drafts>) -> Option<String> {
+    pub(super) fn find_problem(&self, cx: &PageContext<'_, PageState>) -> Option<String> {
         if self.rows.is_empty() {
             return Some(tr!("ask-nobody").to_owned());
         }
@@ -83,7 +83,7 @@ impl AskDialog {
     }
 
     /// Begins to write the files.
-    pub(super) fn write(&mut self, cx: &mut PageContext<'_, Drafts>) {
+    pub(super) fn write(&mut self, cx: &mut PageContext<'_, PageState>) {
         let Some(case) = self.to_case(cx) else { return };
         self.written = if self.medium == RequestMedium::Status {
             let to_owner =
@@ -118,12 +118,12 @@ impl AskDialog {
     }
 
     /// Takes over the written files, hands over the wanted one, and follows the mail programs that were started.
-    pub(super) fn advance(&mut self, ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
+    pub(super) fn advance(&mut self, ctx: &Context, cx: &mut PageContext<'_, PageState>) {
         if self.written.is_running()
             && let Some(outcome) = self.written.poll().value()
         {
             self.book = Arc::clone(&outcome.facts.book);
-            cx.drafts.page.show_requests(Arc::clone(&self.book));
+            cx.page_state.page.show_requests(Arc::clone(&self.book));
             for row in &mut self.rows {
                 row.is_opened |= self.medium == RequestMedium::Sheets;
             }
@@ -148,28 +148,28 @@ impl AskDialog {
     fn hand_over(
         &mut self,
         ctx: &Context,
-        cx: &mut PageContext<'_, Drafts>,
+        cx: &mut PageContext<'_, PageState>,
         index: usize,
         part: MailPart,
     ) {
-        let Some(RequestFile { path, draft, .. }) = self.file_of(index).cloned() else { return };
-        let Some(draft) = draft else { return cx.push_effect(Effect::OpenFile(path)) };
+        let Some(RequestFile { path, mail, .. }) = self.file_of(index).cloned() else { return };
+        let Some(mail) = mail else { return cx.push_effect(Effect::OpenFile(path)) };
         self.current = index;
         self.failure = None;
-        let link = draft.to_link();
+        let link = mail.to_link();
         let copy = |it| Effect::Copy(it, tr!("ask-copied"));
         if part == MailPart::Whole
-            && cx.state.settings.mail_way != MailWay::Draft
-            && let Some(file) = &draft.attachment
+            && cx.state.settings.mail_way != MailWay::File
+            && let Some(file) = &mail.attachment
         {
             cx.push_effect(Effect::ShowInFolder(path.with_file_name(&file.name)));
         }
         match (part, cx.state.settings.mail_way) {
-            (MailPart::Address, _) => cx.push_effect(copy(draft.address)),
-            (MailPart::Subject, _) => cx.push_effect(copy(draft.text.subject)),
-            (MailPart::Whole, MailWay::Draft)
+            (MailPart::Address, _) => cx.push_effect(copy(mail.address)),
+            (MailPart::Subject, _) => cx.push_effect(copy(mail.text.subject)),
+            (MailPart::Whole, MailWay::File)
                 if self.launches.iter().any(|&(launched, ..)| launched == index) => {}
-            (MailPart::Whole, MailWay::Draft) => {
+            (MailPart::Whole, MailWay::File) => {
                 self.launches.push((index, ctx.input(|it| it.time), files::launch_file(ctx, path)));
             }
             (MailPart::Whole, MailWay::NewMail) if link.is_too_long() => {
@@ -177,7 +177,7 @@ impl AskDialog {
             }
             (MailPart::Whole, MailWay::NewMail) => {
                 if !link.has_text {
-                    ctx.copy_text(draft.text.body);
+                    ctx.copy_text(mail.text.body);
                     let headline = tr!("ask-paste").to_owned();
                     let remedy = tr!("ask-paste-about").to_owned();
                     cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy));
@@ -186,14 +186,14 @@ impl AskDialog {
                 self.tick(cx, index);
             }
             (MailPart::Whole, MailWay::Copy) => {
-                cx.push_effect(copy(draft.text.body));
+                cx.push_effect(copy(mail.text.body));
                 self.tick(cx, index);
             }
         }
     }
 
     /// Notes that the user has the mail of the row at `index`.
-    pub(super) fn tick(&mut self, cx: &mut PageContext<'_, Drafts>, index: usize) {
+    pub(super) fn tick(&mut self, cx: &mut PageContext<'_, PageState>, index: usize) {
         let recipients = data::recipients(&self.rows, index);
         self.note(cx, recipients.iter().filter_map(|it| self.rows.get(*it)), ContactEvent::Opened);
         for (index, row) in self.rows.iter_mut().enumerate() {
@@ -203,17 +203,17 @@ impl AskDialog {
 
     fn note<'a>(
         &self,
-        cx: &mut PageContext<'_, Drafts>,
+        cx: &mut PageContext<'_, PageState>,
         rows: impl Iterator<Item = &'a AskRow>,
         event: fn(Letter) -> ContactEvent,
     ) {
-        // A member's waiting draft is a request or the thanks, which this mail doesn't send.
+        // A member's waiting mail is a request or the thanks, which this mail doesn't send.
         if self.medium == RequestMedium::NewRelay {
             return;
         }
         let Some(review) = cx.review() else { return };
         let to_change = |member| {
-            let letter = ContactStatus::new(&self.book.contacts, review.id, member).draft?;
+            let letter = ContactStatus::new(&self.book.contacts, review.id, member).unsent_letter?;
             Some(AskedMember::noting(member, ContactEntry::new(event(letter), cx.now)))
         };
         let changes = rows.filter_map(|it| it.member).filter_map(to_change).collect();
@@ -221,7 +221,7 @@ impl AskDialog {
     }
 
     /// Notes that the user has sent the mails that they opened.
-    pub(super) fn mark_as_sent(&self, cx: &mut PageContext<'_, Drafts>) {
+    pub(super) fn mark_as_sent(&self, cx: &mut PageContext<'_, PageState>) {
         self.note(cx, self.rows.iter().filter(|it| it.is_opened), ContactEvent::Sent);
         if self.medium == RequestMedium::Answers
             && let Some((workspace, written)) = cx.state.workspace.zip(self.written.value())

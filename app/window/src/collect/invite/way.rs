@@ -17,7 +17,7 @@ use muster_sync::{
 
 use crate::{
     bridge::requests::{SetDirectSync, TurnFolderOff},
-    collect::{Drafts, SyncActivity},
+    collect::{PageState, SyncActivity},
     page::{
         PageContext,
         background::BackgroundTick,
@@ -58,18 +58,18 @@ impl WayQuestion {
 /// Asks the question if an invitation needs its answer. Returns whether tickets can be made now.
 pub(super) fn ask_if_needed(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     activity: SyncActivity,
 ) -> bool {
-    if cx.drafts.invite.wanted.is_empty() {
+    if cx.page_state.invite.wanted.is_empty() {
         return true;
     }
-    if cx.drafts.invite.way.saving.poll().is_running() {
+    if cx.page_state.invite.way.saving.poll().is_running() {
         dialog::progress(ui, tr!("invite-letter"), tr!("invite-being-made"));
         return false;
     }
-    match cx.drafts.invite.way.saving.take() {
+    match cx.page_state.invite.way.saving.take() {
         Some(Ok(())) => return true,
         Some(Err(failure)) => cx.show_failure(failure),
         None => {}
@@ -84,55 +84,55 @@ pub(super) fn ask_if_needed(
 
 fn draw_question(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     activity: SyncActivity,
 ) {
     let title = tr!("invite-way-question");
     let workspace = synced.workspace.id;
     let why_not = cx.read_only().or(activity.in_folders.then_some(tr!("people-under-way")));
-    let syncs = !cx.drafts.invite.way.is_direct_off || synced.sync.can_be_served();
+    let syncs = !cx.page_state.invite.way.is_direct_off || synced.sync.can_be_served();
     let result = dialog::show(ui, title, super::DIALOG_WIDTH, |ui| {
         dialog::head(ui, title, "");
         dialog::scrolled(ui, |ui| {
-            card(ui, |ui| draw_direct_switch(ui, &mut cx.drafts.invite.way));
+            card(ui, |ui| draw_direct_switch(ui, &mut cx.page_state.invite.way));
             card(ui, |ui| draw_folder_switch(ui, cx, synced, why_not));
             if syncs {
-                cx.drafts.invite.way.background.ui(ui, cx.state.background);
+                cx.page_state.invite.way.background.ui(ui, cx.state.background);
             }
             if syncs && synced.sync.safety.key == KeyProtection::Passphrase {
                 text::small(ui, tr!("delivery-background-passphrase"));
             }
         });
-        let why_not = why_not.or(cx.drafts.invite.way.parse().err());
+        let why_not = why_not.or(cx.page_state.invite.way.parse().err());
         // Enter may be meant for the previous form, and must not give consent.
         dialog::confirm(
             ui,
             Button::primary(tr!("state-direct-continue")).why_not(why_not).ignores_enter(),
         )
     });
-    match (result, cx.drafts.invite.way.parse()) {
+    match (result, cx.page_state.invite.way.parse()) {
         (DialogResult::Open, _) => {}
         (DialogResult::With(true), Ok(direct)) => {
             if syncs {
-                cx.effects.extend(cx.drafts.invite.way.background.confirm());
+                cx.effects.extend(cx.page_state.invite.way.background.confirm());
             }
-            cx.drafts.invite.way.saving = cx.call(SetDirectSync { workspace, direct });
+            cx.page_state.invite.way.saving = cx.call(SetDirectSync { workspace, direct });
         }
-        (DialogResult::Dismissed | DialogResult::With(_), _) => cx.drafts.invite.wanted.clear(),
+        (DialogResult::Dismissed | DialogResult::With(_), _) => cx.page_state.invite.wanted.clear(),
     }
 }
 
-fn draw_direct_switch(ui: &mut Ui, draft: &mut WayQuestion) {
+fn draw_direct_switch(ui: &mut Ui, state: &mut WayQuestion) {
     // The relay that IT suggests probably needs a token, and invitations that are made without it never connect.
-    if draft.options.is_none() && suggested_sync().own_relay().is_some() {
-        draft.options = Some(DirectOptions::new(&SyncSwitches::default()));
+    if state.options.is_none() && suggested_sync().own_relay().is_some() {
+        state.options = Some(DirectOptions::new(&SyncSwitches::default()));
     }
     let title = direct_sync::title(
-        draft.options.as_ref().map_or_else(|| suggested_sync().mode(), |it| it.mode),
+        state.options.as_ref().map_or_else(|| suggested_sync().mode(), |it| it.mode),
     );
-    let head = SwitchHead { icon: icon::GLOBE, title, is_on: !draft.is_direct_off, why_not: None };
-    draft.is_direct_off ^= picker::switch_row(ui, &head, |ui| match &mut draft.options {
+    let head = SwitchHead { icon: icon::GLOBE, title, is_on: !state.is_direct_off, why_not: None };
+    state.is_direct_off ^= picker::switch_row(ui, &head, |ui| match &mut state.options {
         Some(options) if head.is_on => {
             if options.mode == NetworkMode::Relay && suggested_sync().own_relay().is_some() {
                 text::muted(ui, &network_mode::describe_suggested_sync());
@@ -142,7 +142,7 @@ fn draw_direct_switch(ui: &mut Ui, draft: &mut WayQuestion) {
         Some(_) | None => {
             text::muted(ui, &network_mode::describe_suggested_sync());
             if head.is_on && Button::link(tr!("state-direct-options")).ui(ui).clicked() {
-                draft.options = Some(DirectOptions::new(&SyncSwitches::default()));
+                state.options = Some(DirectOptions::new(&SyncSwitches::default()));
             }
         }
     });
@@ -150,7 +150,7 @@ fn draw_direct_switch(ui: &mut Ui, draft: &mut WayQuestion) {
 
 fn draw_folder_switch(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     why_not: Option<&str>,
 ) {

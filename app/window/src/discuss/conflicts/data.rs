@@ -10,7 +10,7 @@ use muster_model::snapshot::Workspace;
 
 /// Conflicts that were postponed or settled in this session.
 #[derive(Debug, Default)]
-pub struct ConflictsDraft {
+pub struct ConflictsState {
     /// Hidden until the user lists them again, or Muster is closed.
     pub postponed: BTreeSet<ConflictPlace>,
     /// Settled in this session, the latest first.
@@ -43,10 +43,10 @@ pub struct ConflictsPage {
 
 impl ConflictsPage {
     /// Computes the page model.
-    pub fn new(workspace: &Workspace, draft: &ConflictsDraft) -> Self {
+    pub fn new(workspace: &Workspace, state: &ConflictsState) -> Self {
         let mut cases = conflict_cases(workspace);
         let total = cases.len();
-        cases.retain(|it| !draft.postponed.contains(&it.place));
+        cases.retain(|it| !state.postponed.contains(&it.place));
         let postponed = total.saturating_sub(cases.len());
         let empty = if postponed == 0 { tr!("conflicts-none") } else { tr!("conflicts-none-left") };
         Self { cases, unlisted: labels::unlisted_conflicts(workspace), postponed, empty }

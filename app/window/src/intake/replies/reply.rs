@@ -15,7 +15,7 @@ use muster_intake::response::{
 use muster_model::snapshot::Workspace;
 
 use super::{
-    RepliesDraft,
+    RepliesState,
     answer_row::AnswerRow,
     split_row::{self, RowKind},
 };
@@ -62,8 +62,8 @@ impl<'a> ShownReply<'a> {
         (n > 0).then(|| tr!("reply-open-lines", n = n))
     }
 
-    /// Draws the reply, and stores the user's decisions in `draft`.
-    pub(super) fn ui(self, ui: &mut Ui, draft: &mut RepliesDraft, workspace: &Workspace) {
+    /// Draws the reply, and stores the user's decisions in `state`.
+    pub(super) fn ui(self, ui: &mut Ui, state: &mut RepliesState, workspace: &Workspace) {
         let mut edited = self.response().clone();
         self.draw_doubt(ui, workspace, &mut edited);
         let colors = theme::colors(ui);
@@ -73,9 +73,9 @@ impl<'a> ShownReply<'a> {
             |ui| {
                 ui.spacing_mut().item_spacing.y = 0.0;
                 let background = ui.painter().add(Shape::Noop);
-                self.draw_head(ui, draft, workspace, &mut edited);
+                self.draw_head(ui, state, workspace, &mut edited);
                 layout::keyed(ui, "offer", |ui| self.draw_offer(ui, &mut edited));
-                self.draw_body(ui, draft, workspace, &mut edited);
+                self.draw_body(ui, state, workspace, &mut edited);
                 let (left, _) = ui.min_rect().split_left_right_at_fraction(split_row::WORDS_SHARE);
                 let corners = CornerRadius { ne: 0, se: 0, ..theme::CORNER_CARD.into() };
                 ui.painter().set(background, Shape::rect_filled(left, corners, colors.page));
@@ -83,7 +83,7 @@ impl<'a> ShownReply<'a> {
             },
         );
         if edited != *self.response() {
-            draft.replace(self.response(), Some(edited));
+            state.replace(self.response(), Some(edited));
         }
     }
 
@@ -140,7 +140,7 @@ impl<'a> ShownReply<'a> {
     fn draw_head(
         self,
         ui: &mut Ui,
-        draft: &mut RepliesDraft,
+        state: &mut RepliesState,
         workspace: &Workspace,
         edited: &mut ReceivedResponse,
     ) {
@@ -159,7 +159,7 @@ impl<'a> ShownReply<'a> {
         };
         let menu = |ui: &mut Ui| {
             let button = Button::icon_only(icon::ELLIPSIS, tr!("reply-more")).ui(ui);
-            popup::show(&button, |ui| self.draw_menu(ui, draft, workspace, edited));
+            popup::show(&button, |ui| self.draw_menu(ui, state, workspace, edited));
         };
         let title = |ui: &mut Ui| drop(text::strong(ui, tr!("reply-answers")));
         split_row::draw(ui, RowKind::Head, sender, |ui| split_row::with_controls(ui, title, menu));
@@ -168,7 +168,7 @@ impl<'a> ShownReply<'a> {
     fn draw_menu(
         self,
         ui: &mut Ui,
-        draft: &mut RepliesDraft,
+        state: &mut RepliesState,
         workspace: &Workspace,
         edited: &mut ReceivedResponse,
     ) {
@@ -177,13 +177,13 @@ impl<'a> ShownReply<'a> {
         };
         let is_new = edited.original.is_some();
         if !edited.context.text.is_empty() {
-            toggle(ui, tr!("reply-whole"), &mut draft.shows_whole_text);
+            toggle(ui, tr!("reply-whole"), &mut state.shows_whole_text);
         }
         if picker::list_entry(ui, false, tr!("reply-discard")).clicked() {
-            draft.replace(self.response(), None);
+            state.replace(self.response(), None);
         }
         if is_new {
-            toggle(ui, tr!("ask-attach"), &mut draft.attaches_originals);
+            toggle(ui, tr!("ask-attach"), &mut state.attaches_originals);
             ui.add_space(theme::S);
             text::caption(ui, tr!("ask-whose"));
             draw_people(ui, workspace, edited);
@@ -193,7 +193,7 @@ impl<'a> ShownReply<'a> {
     fn draw_body(
         self,
         ui: &mut Ui,
-        draft: &mut RepliesDraft,
+        state: &mut RepliesState,
         workspace: &Workspace,
         edited: &mut ReceivedResponse,
     ) {
@@ -204,10 +204,10 @@ impl<'a> ShownReply<'a> {
         if !above.is_empty() {
             split_row::draw(ui, RowKind::Plain, |ui| draw_lines(ui, &above), |_| {});
         }
-        draw_answers(ui, draft, workspace, self.previewed, edited);
+        draw_answers(ui, state, workspace, self.previewed, edited);
         let has_nothing_else =
             context.remarks.is_empty() && edited.answers.is_empty() && edited.respondent.is_none();
-        let below = if draft.shows_whole_text || has_nothing_else {
+        let below = if state.shows_whole_text || has_nothing_else {
             std::slice::from_ref(&context.text)
         } else {
             &below
@@ -219,7 +219,7 @@ impl<'a> ShownReply<'a> {
             |ui| {
                 ui.spacing_mut().item_spacing.y = theme::XS;
                 ui.add_space(split_row::TEXT_OFFSET);
-                self.draw_unread(ui, draft);
+                self.draw_unread(ui, state);
                 for notice in &mut edited.context.notices {
                     let label = notice.describe(workspace);
                     field::bare_tick(ui, &mut notice.is_ticked, &label);
@@ -235,7 +235,7 @@ impl<'a> ShownReply<'a> {
     }
 
     /// Names the parts that weren't read. Documents can be opened.
-    fn draw_unread(self, ui: &mut Ui, draft: &mut RepliesDraft) {
+    fn draw_unread(self, ui: &mut Ui, state: &mut RepliesState) {
         let context = &self.response().context;
         for line in &self.previewed.unread {
             text::muted(ui, &describe::unread(line));
@@ -245,7 +245,7 @@ impl<'a> ShownReply<'a> {
                 .find(|it| it.name == line.text && files::is_document(&it.name))
                 && Button::link(&tr!("home-open", name = &file.name)).ui(ui).clicked()
             {
-                draft.opening = files::copy_read_only(ui.ctx(), &file.name, file.bytes.clone());
+                state.opening = files::copy_read_only(ui.ctx(), &file.name, file.bytes.clone());
             }
         }
     }
@@ -273,7 +273,7 @@ fn draw_people(ui: &mut Ui, workspace: &Workspace, edited: &mut ReceivedResponse
 
 fn draw_answers(
     ui: &mut Ui,
-    draft: &mut RepliesDraft,
+    state: &mut RepliesState,
     workspace: &Workspace,
     previewed: &PreviewedResponse,
     edited: &mut ReceivedResponse,
@@ -282,7 +282,7 @@ fn draw_answers(
     let Some(framework) = review.and_then(|it| workspace.framework_of(it)) else { return };
     let framework = &framework.in_language(i18n::current_locale().code());
     let mut rows: Vec<&PreviewRow> = previewed.rows.iter().collect();
-    if draft.shows_all_questions {
+    if state.shows_all_questions {
         rows.extend(&previewed.blank_rows);
         let questions = framework.questions();
         rows.sort_by_cached_key(|row| questions.iter().position(|it| it.id == row.answer.question));
@@ -297,9 +297,9 @@ fn draw_answers(
         }
     }
     // Words such as “2 on both” are answers that only the user can place.
-    if !draft.shows_all_questions && !previewed.blank_rows.is_empty() {
+    if !state.shows_all_questions && !previewed.blank_rows.is_empty() {
         let link = |ui: &mut Ui| {
-            draft.shows_all_questions = Button::link(tr!("reply-show-all")).ui(ui).clicked();
+            state.shows_all_questions = Button::link(tr!("reply-show-all")).ui(ui).clicked();
         };
         split_row::draw(ui, RowKind::Plain, |_| {}, link);
     }

@@ -10,7 +10,7 @@ use muster_core::text::{
 use muster_report::{ReportFormat, ReportKind, profile::ProfileFile, template};
 
 use super::{
-    ShareDraft,
+    ShareState,
     data::{ReportForm, ReportInput},
 };
 use crate::{
@@ -20,17 +20,17 @@ use crate::{
 };
 
 /// Draws all options.
-pub(super) fn ui(ui: &mut Ui, draft: &mut ShareDraft, data_dir: Option<&Path>) {
-    draw_format_choice(ui, &mut draft.options);
-    if draft.options.format.is_for_people() {
-        draw_language_choice(ui, &mut draft.options);
+pub(super) fn ui(ui: &mut Ui, state: &mut ShareState, data_dir: Option<&Path>) {
+    draw_format_choice(ui, &mut state.options);
+    if state.options.format.is_for_people() {
+        draw_language_choice(ui, &mut state.options);
     }
-    if draft.options.kind == ReportKind::Record {
+    if state.options.kind == ReportKind::Record {
         return;
     }
-    draw_template_choice(ui, draft);
+    draw_template_choice(ui, state);
     if data_dir.is_some_and(|dir| ProfileFile::ALL.iter().any(|it| it.find(dir).is_some())) {
-        let uses_profile = &mut draft.options.uses_profile;
+        let uses_profile = &mut state.options.uses_profile;
         *uses_profile ^= field::tick(ui, tr!("settings-profile-use"), *uses_profile).is_some();
     }
 }
@@ -78,12 +78,12 @@ fn draw_language_choice(ui: &mut Ui, options: &mut ReportForm) {
 }
 
 /// Draws the choice of a presentation whose design the slides use.
-fn draw_template_choice(ui: &mut Ui, draft: &mut ShareDraft) {
-    if draft.options.format != ReportFormat::Pptx {
+fn draw_template_choice(ui: &mut Ui, state: &mut ShareState) {
+    if state.options.format != ReportFormat::Pptx {
         return;
     }
     let choose = tr!("report-template-choose");
-    let chosen = &mut draft.options.slide_template;
+    let chosen = &mut state.options.slide_template;
     let draw = |ui: &mut Ui| {
         let is_pressed = Button::secondary(choose).icon(icon::FOLDER_OPEN).ui(ui).clicked();
         text::muted(ui, chosen.as_ref().map_or(tr!("report-template-about"), |(name, _)| name));
@@ -91,7 +91,7 @@ fn draw_template_choice(ui: &mut Ui, draft: &mut ShareDraft) {
         is_pressed
     };
     if section(ui, tr!("report-template"), |ui| ui.horizontal_wrapped(draw).inner) {
-        draft.template_dialog = files::open_with(ui.ctx(), choose, |path| {
+        state.template_dialog = files::open_with(ui.ctx(), choose, |path| {
             let template = template::read_template(path).map_err(|err| err.to_string())?;
             let name = path.file_name().unwrap_or_default().to_string_lossy();
             Ok((name.into_owned(), Arc::new(template)))

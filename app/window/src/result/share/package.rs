@@ -14,7 +14,7 @@ use super::data::{ReportForm, ReportInput};
 use crate::{
     files,
     page::{PageContext, evidence, memo::PageMemo},
-    result::Drafts,
+    result::PageState,
     theme,
     widgets::{field, text},
 };
@@ -58,9 +58,9 @@ impl PackageList {
 }
 
 /// Draws a checkbox for each file, and below them the files that haven't arrived.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) {
-    let draft = &mut cx.drafts.share;
-    let entries = draft.package.entries(input, &draft.options);
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInput) {
+    let state = &mut cx.page_state.share;
+    let entries = state.package.entries(input, &state.options);
     let entries = match entries.as_ref() {
         Ok(entries) => entries,
         Err(reason) => return drop(text::muted(ui, reason)),
@@ -89,8 +89,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportIn
     }
 }
 
-fn draw_entry(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, entry: &PackageEntry) {
-    let choices = &mut cx.drafts.share.options.package_choices;
+fn draw_entry(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, entry: &PackageEntry) {
+    let choices = &mut cx.page_state.share.options.package_choices;
     if let Some(is_wanted) = field::tick(ui, entry.path(), entry.is_chosen(choices)) {
         choices.insert(entry.key().clone(), is_wanted);
     }
@@ -98,7 +98,7 @@ fn draw_entry(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, entry: &PackageEntr
 }
 
 /// Draws the name under which a file was attached, with the buttons to look at it.
-fn draw_origin(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, entry: &PackageEntry) {
+fn draw_origin(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, entry: &PackageEntry) {
     let Some(attachment) = entry.attachment() else { return };
     ui.indent(entry.path(), |ui| {
         ui.horizontal_wrapped(|ui| evidence::ui(ui, cx, attachment.by, &attachment.piece));

@@ -16,7 +16,7 @@ use crate::{
     command::Effects,
     files::{self, describe_failure},
     page::PageContext,
-    result::Drafts,
+    result::PageState,
     task::Task,
     theme::{self, icon},
     widgets::{Button, feedback},
@@ -24,7 +24,7 @@ use crate::{
 
 /// The running export, and the result of the last one.
 #[derive(Debug, Default)]
-pub(super) struct PlanExportDraft {
+pub(super) struct PlanExportState {
     /// The export whose file the user is choosing.
     choosing: Option<(SavePlan, Task<PathBuf, String>)>,
     running: Task<Outcome<PlanSaved>>,
@@ -33,15 +33,15 @@ pub(super) struct PlanExportDraft {
 }
 
 /// Draws the available formats, and the result of the last export.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let draft = &mut cx.drafts.share.plan_file;
-    draft.result = draft
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let state = &mut cx.page_state.share.plan_file;
+    state.result = state
         .running
         .take()
         .map(|it| it.map_err(|err| describe_failure(&err)))
-        .or(draft.result.take());
+        .or(state.result.take());
     let mut chosen = None;
-    let busy = (draft.running.is_running() || draft.choosing.is_some())
+    let busy = (state.running.is_running() || state.choosing.is_some())
         .then_some(tr!("plan-being-written"));
     ui.horizontal_wrapped(|ui| {
         for (format, label) in [
@@ -57,14 +57,14 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
     });
     ui.add_space(theme::XS);
-    draw_result(ui, draft, cx.effects);
+    draw_result(ui, state, cx.effects);
     if let Some(format) = chosen {
         start_export(ui, cx, format);
     }
 }
 
-fn draw_result(ui: &mut Ui, draft: &PlanExportDraft, effects: &mut Effects) {
-    match &draft.result {
+fn draw_result(ui: &mut Ui, state: &PlanExportState, effects: &mut Effects) {
+    match &state.result {
         Some(Ok(outcome)) => {
             feedback::done_card(ui, &outcome.headline, &outcome.paragraph(), |ui| {
                 if let Some(FollowUp::Open(path)) = &outcome.follow_up {
@@ -80,7 +80,7 @@ fn draw_result(ui: &mut Ui, draft: &PlanExportDraft, effects: &mut Effects) {
 }
 
 /// Asks for the path of the file.
-fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, format: PlanFormat) {
+fn start_export(ui: &Ui, cx: &mut PageContext<'_, PageState>, format: PlanFormat) {
     let (Some(synced), Some(review), Some(framework)) =
         (cx.synced_workspace(), cx.review(), cx.framework())
     else {
@@ -98,17 +98,18 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, format: PlanFormat) {
         file: PathBuf::new(),
         overwrite: Overwrite::Allowed,
     };
-    let draft = &mut cx.drafts.share.plan_file;
-    draft.result = None;
-    draft.choosing = Some((case, files::choose_new_file(ui.ctx(), &name)));
+    let state = &mut cx.page_state.share.plan_file;
+    state.result = None;
+    state.choosing = Some((case, files::choose_new_file(ui.ctx(), &name)));
 }
 
 /// Saves the plan once the user has chosen its file. Called in every frame.
-pub(super) fn save_chosen_file(cx: &mut PageContext<'_, Drafts>) {
-    let chosen = cx.drafts.share.plan_file.choosing.take_if(|(_, task)| !task.poll().is_running());
+pub(super) fn save_chosen_file(cx: &mut PageContext<'_, PageState>) {
+    let chosen =
+        cx.page_state.share.plan_file.choosing.take_if(|(_, task)| !task.poll().is_running());
     if let Some((case, mut chosen)) = chosen
         && let Some(file) = chosen.take_value()
     {
-        cx.drafts.share.plan_file.running = cx.run_quietly(SavePlan { file, ..case });
+        cx.page_state.share.plan_file.running = cx.run_quietly(SavePlan { file, ..case });
     }
 }

@@ -17,7 +17,7 @@ use crate::{
     command::Effect,
     files,
     page::PageContext,
-    setup::Drafts,
+    setup::PageState,
     task::Task,
     widgets::dialog,
 };
@@ -41,14 +41,14 @@ pub(super) struct PackedFile {
 }
 
 /// Packs the changes of the shown workspace that `recipient` lacks, or else all, and asks where to save them.
-pub fn save_for(cx: &mut PageContext<'_, Drafts>, recipient: Option<MemberId>) {
+pub fn save_for(cx: &mut PageContext<'_, PageState>, recipient: Option<MemberId>) {
     let Some(workspace) = cx.state.workspace else { return };
-    cx.drafts.bundles.stage = begin_reply(cx, workspace, recipient);
+    cx.page_state.bundles.stage = begin_reply(cx, workspace, recipient);
 }
 
 /// Like [`save_for`], in any workspace.
 pub(super) fn begin_reply(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: WorkspaceId,
     recipient: Option<MemberId>,
 ) -> BundleStage {
@@ -58,7 +58,7 @@ pub(super) fn begin_reply(
 }
 
 impl PackedPurpose {
-    fn new(cx: &PageContext<'_, Drafts>, request: &ExportBundle) -> Self {
+    fn new(cx: &PageContext<'_, PageState>, request: &ExportBundle) -> Self {
         let synced = cx.node_state.workspaces.get(&request.workspace);
         let kind = synced.map_or(FileKind::Bundle, |it| FileKind::for_changes_of(&it.workspace));
         let sentence = match synced.zip(request.recipient) {
@@ -100,7 +100,7 @@ pub(super) fn draw_packing(
 }
 
 /// Tells the user, and the node, that the file is saved at `path`.
-fn finish_saving(cx: &mut PageContext<'_, Drafts>, packed: PackedFile, path: PathBuf) {
+fn finish_saving(cx: &mut PageContext<'_, PageState>, packed: PackedFile, path: PathBuf) {
     let PackedPurpose { workspace, sentence, .. } = packed.purpose;
     let submissions = packed.file.submissions;
     if !submissions.is_empty() {
@@ -115,7 +115,10 @@ fn finish_saving(cx: &mut PageContext<'_, Drafts>, packed: PackedFile, path: Pat
     cx.push_effect(Effect::ShowSavedFile(path, headline, sentence));
 }
 
-pub(super) fn poll_saving(cx: &mut PageContext<'_, Drafts>, mut packed: PackedFile) -> BundleStage {
+pub(super) fn poll_saving(
+    cx: &mut PageContext<'_, PageState>,
+    mut packed: PackedFile,
+) -> BundleStage {
     match packed.saving.take() {
         None if packed.saving.is_running() => return BundleStage::Saving(packed),
         None => {}

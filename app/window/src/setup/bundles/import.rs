@@ -27,7 +27,7 @@ use crate::{
     bridge::requests::ImportBundle,
     command::Effect,
     page::PageContext,
-    setup::Drafts,
+    setup::PageState,
     state::toasts::ToastKind,
     task::Task,
     theme,
@@ -53,22 +53,22 @@ impl IncomingBundle {
 }
 
 /// Imports the bundle at `path`.
-pub fn open_bundle(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
-    cx.drafts.bundles.backup = Some(path.clone());
+pub fn open_bundle(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
+    cx.page_state.bundles.backup = Some(path.clone());
     let work = move || Some(data::read_bundle_file(&path));
-    cx.drafts.bundles.stage = BundleStage::Opening(Task::spawn(ctx.clone(), work));
+    cx.page_state.bundles.stage = BundleStage::Opening(Task::spawn(ctx.clone(), work));
 }
 
 /// Continues once the file is read: with the passphrase, if it needs one, or with the import.
 pub(super) fn poll_opening(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     mut opening: Task<LockedBundle, String>,
 ) -> BundleStage {
     let bundle = match opening.take() {
         None if opening.is_running() => return BundleStage::Opening(opening),
         None => return BundleStage::Closed,
         Some(Err(sentence)) => {
-            cx.drafts.bundles.backup = None;
+            cx.page_state.bundles.backup = None;
             return BundleStage::Failed(Advice::new(sentence, ""));
         }
         Some(Ok(bundle)) => bundle,
@@ -79,7 +79,7 @@ pub(super) fn poll_opening(
         .get(&bundle.cover.workspace)
         .is_some_and(|it| !it.workspace.is_provisional);
     if is_workspace_here {
-        cx.drafts.bundles.backup = None;
+        cx.page_state.bundles.backup = None;
     }
     if !cx.node_state.workspaces.contains_key(&bundle.cover.workspace)
         && cx.node_state.unopened.is_empty()
@@ -97,7 +97,7 @@ pub(super) fn poll_opening(
     }
 }
 
-fn begin_import(cx: &mut PageContext<'_, Drafts>, incoming: IncomingBundle) -> BundleStage {
+fn begin_import(cx: &mut PageContext<'_, PageState>, incoming: IncomingBundle) -> BundleStage {
     let passphrase = incoming.passphrase();
     let bytes = incoming.bundle.bytes.clone();
     BundleStage::Importing(
@@ -107,7 +107,7 @@ fn begin_import(cx: &mut PageContext<'_, Drafts>, incoming: IncomingBundle) -> B
 }
 
 /// Returns the name of the file, the workspace that it belongs to, and the time at which it was made.
-fn describe_cover(cx: &PageContext<'_, Drafts>, incoming: &IncomingBundle) -> String {
+fn describe_cover(cx: &PageContext<'_, PageState>, incoming: &IncomingBundle) -> String {
     let cover = &incoming.bundle.cover;
     let synced = cx.node_state.workspaces.get(&cover.workspace);
     let name = synced.map_or("", |it| it.workspace.name.as_str());
@@ -117,7 +117,7 @@ fn describe_cover(cx: &PageContext<'_, Drafts>, incoming: &IncomingBundle) -> St
 
 pub(super) fn draw_passphrase_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     mut incoming: IncomingBundle,
     problem: Option<Advice>,
 ) -> BundleStage {
@@ -151,7 +151,7 @@ fn draw_summary(ui: &mut Ui, summary: &BundleSummary) {
 
 pub(super) fn draw_import_progress(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     incoming: IncomingBundle,
     mut task: Task<ImportedBundle>,
 ) -> BundleStage {
@@ -170,7 +170,7 @@ pub(super) fn draw_import_progress(
 }
 
 /// Goes to the workspace of an imported bundle, and a respondent to their next step. Only a problem needs a dialog.
-fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> BundleStage {
+fn finish_import(cx: &mut PageContext<'_, PageState>, imported: ImportedBundle) -> BundleStage {
     let ImportedBundle { workspace, summary } = imported;
     let Some(synced) = cx.node_state.workspaces.get(&workspace) else { return BundleStage::Closed };
     let mut is_asked = false;
@@ -202,7 +202,7 @@ fn finish_import(cx: &mut PageContext<'_, Drafts>, imported: ImportedBundle) -> 
 
 pub(super) fn draw_import_result(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: WorkspaceId,
     summary: BundleSummary,
 ) -> BundleStage {

@@ -17,7 +17,7 @@ use super::{Step, draw_state};
 use crate::{
     page::{PageContext, rights::shown_safety},
     route::Route,
-    setup::{Drafts, restore, safety},
+    setup::{PageState, restore, safety},
     theme::{
         self,
         icon::{self, Icon},
@@ -29,7 +29,7 @@ use crate::{
     },
 };
 
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     draw_row(ui, icon::HARD_DRIVE, tr!("people-backup"), |ui| draw_backup(ui, cx, synced));
     layout::rule(ui);
     draw_row(ui, icon::KEY_ROUND, tr!("people-code"), |ui| draw_code(ui, cx, synced));
@@ -53,7 +53,7 @@ fn draw_row(ui: &mut Ui, symbol: Icon, title: &str, state: impl FnOnce(&mut Ui) 
 }
 
 /// Returns whether a backup has everything.
-fn draw_backup(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) -> bool {
+fn draw_backup(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) -> bool {
     let latest = backup_folders(synced).max_by_key(|it| it.written);
     let mut state = vec![
         latest.map_or_else(|| tr!("safety-no-backup").to_owned(), |it| folder::name(&it.path)),
@@ -63,7 +63,7 @@ fn draw_backup(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWor
         if latest.is_some_and(|it| it.kind == FolderKind::Backup) {
             let change = Button::link(tr!("state-direct-change")).name(tr!("safety-change-backup"));
             if change.ui(ui).clicked() {
-                cx.drafts.exchange.step = Some(Step::Folders(FolderKind::Backup));
+                cx.page_state.exchange.step = Some(Step::Folders(FolderKind::Backup));
             }
         } else if shown_safety(cx).is_some() {
             let label =
@@ -77,7 +77,7 @@ fn draw_backup(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWor
 }
 
 /// Returns whether the user has the current code.
-fn draw_code(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) -> bool {
+fn draw_code(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) -> bool {
     let SyncedWorkspace { workspace, sync } = synced;
     let why_not = cx.read_only();
     if sync.safety.keeps_recovery_code {
@@ -95,11 +95,11 @@ fn draw_code(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorks
         if (!is_known || workspace.may(Permission::UseRecoveryCode).is_ok())
             && Button::link(tr!("welcome-restore")).why_not(why_not).ui(ui).clicked()
         {
-            cx.drafts.exchange.is_open = false;
+            cx.page_state.exchange.is_open = false;
             restore::open_for_shown(cx);
         }
         if is_owner && Button::link(tr!("safety-code-replace")).why_not(why_not).ui(ui).clicked() {
-            cx.drafts.exchange.step = Some(Step::ReplaceCode);
+            cx.page_state.exchange.step = Some(Step::ReplaceCode);
         }
     });
     is_known
@@ -108,7 +108,7 @@ fn draw_code(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorks
 /// Asks before the recovery code is replaced. Returns whether the dialog stays open.
 pub(super) fn confirm_replacement(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
 ) -> bool {
     let title = tr!("people-replace-code-title");
@@ -117,7 +117,7 @@ pub(super) fn confirm_replacement(
         dialog::confirm(ui, Button::primary(tr!("people-replace-code-button")))
     });
     if result == DialogResult::With(true) {
-        cx.drafts.exchange.is_open = false;
+        cx.page_state.exchange.is_open = false;
         cx.route(Route::ReplaceRecoveryCode(synced.workspace.id));
     }
     result == DialogResult::Open

@@ -19,12 +19,12 @@ use muster_sync::{format::address::DeviceAddress, node::state::SyncedWorkspace};
 use crate::{
     files,
     page::{PageContext, rights::shown_safety},
-    setup::Drafts,
+    setup::PageState,
     state::sync_status::{self, StatusEntry, Urgency},
 };
 
 /// Returns all statements about the workspace, the most urgent first.
-pub fn status(cx: &PageContext<'_, Drafts>, synced: &SyncedWorkspace) -> Vec<StatusEntry> {
+pub fn status(cx: &PageContext<'_, PageState>, synced: &SyncedWorkspace) -> Vec<StatusEntry> {
     let mut entries =
         sync_status::statements(&synced.workspace, &synced.sync, cx.state.saving, cx.now);
     entries.extend(findings(synced, shown_safety(cx)));
@@ -35,7 +35,8 @@ pub fn status(cx: &PageContext<'_, Drafts>, synced: &SyncedWorkspace) -> Vec<Sta
         let entry = StatusEntry::new(Urgency::Pending, tr!("state-move-pending"));
         entries.push(StatusEntry { detail, ..entry });
     }
-    entries.extend(cx.drafts.folders.progress().map(|it| StatusEntry::new(Urgency::Working, it)));
+    entries
+        .extend(cx.page_state.folders.progress().map(|it| StatusEntry::new(Urgency::Working, it)));
     if synced.workspace.needs_recovery_code() {
         entries.push(StatusEntry {
             detail: tr!("explain-warning-needs-recovery-code").to_owned(),

@@ -9,13 +9,13 @@ use crate::{
     bridge::requests::Dial,
     command::Effect,
     page::PageContext,
-    setup::Drafts,
+    setup::PageState,
     state::sync_status::why_unreachable,
     theme::{self, icon},
     widgets::{Button, feedback, field, form, layout, text},
 };
 
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, sync: &SyncState) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, sync: &SyncState) {
     if sync.mode == NetworkMode::Off {
         return;
     }
@@ -50,12 +50,12 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, sync: &SyncState
 }
 
 /// Draws the field for connecting to a device by its address.
-fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let draft = &mut cx.drafts.exchange;
+fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let state = &mut cx.page_state.exchange;
     let hint = tr!("people-address-hint");
-    let response = field::field(ui, tr!("people-address-other"), hint, &mut draft.address);
+    let response = field::field(ui, tr!("people-address-other"), hint, &mut state.address);
     let is_entered = form::is_entered(ui, &response);
-    let address = parse_address(&draft.address);
+    let address = parse_address(&state.address);
     if let Some(Err(advice)) = &address {
         feedback::error_card(ui, &advice.headline, &advice.remedy, None);
     }
@@ -68,7 +68,7 @@ fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let button = Button::secondary(tr!("people-connect")).icon(icon::PLUG).why_not(why_not);
     let pressed = button.ui(ui).clicked() || (is_entered && why_not.is_none());
     if pressed && let (Some(Ok(address)), Some(workspace)) = (address, cx.state.workspace) {
-        cx.drafts.exchange.address.clear();
+        cx.page_state.exchange.address.clear();
         cx.send(Dial { workspace, address });
     }
 }

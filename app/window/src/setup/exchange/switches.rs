@@ -29,7 +29,7 @@ use crate::{
         direct_sync::{self, DirectOptions},
     },
     route::Route,
-    setup::{Drafts, folders},
+    setup::{PageState, folders},
     theme::{self, icon},
     widgets::{
         Button,
@@ -49,13 +49,13 @@ pub(super) enum SwitchDialog {
     OldRelayOff,
 }
 
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     draw_direct_switch(ui, cx, synced);
     layout::rule(ui);
     draw_folder_switch(ui, cx, synced);
 }
 
-fn draw_direct_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+fn draw_direct_switch(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     let direct = synced.sync.switches.direct.as_ref().unwrap_or(&DirectSync::Off);
     let why_not = cx.why_not(Permission::SetSync);
     let head = SwitchHead {
@@ -78,25 +78,25 @@ fn draw_direct_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sy
             let change =
                 Button::link(tr!("state-direct-change")).name(tr!("state-direct-change-name"));
             if head.is_on && why_not.is_none() && change.ui(ui).clicked() {
-                cx.drafts.exchange.step = Some(Step::Switch(options()));
+                cx.page_state.exchange.step = Some(Step::Switch(options()));
             }
             draw_consent_link(ui, cx, synced);
         });
         draw_relay_move(ui, cx, synced);
     });
     if is_pressed {
-        cx.drafts.exchange.step =
+        cx.page_state.exchange.step =
             Some(Step::Switch(if head.is_on { SwitchDialog::DirectOff } else { options() }));
     }
 }
 
 /// Draws the end of the move to another relay, and the link to the email for those who haven't followed.
-fn draw_relay_move(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+fn draw_relay_move(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     if let Some(sentence) = relay_move::describe_move(synced, cx.now) {
         draw_state(ui, &sentence, |ui| {
             let may_end = cx.why_not(Permission::SetSync).is_none();
             if may_end && Button::link(tr!("state-move-end")).ui(ui).clicked() {
-                cx.drafts.exchange.step = Some(Step::Switch(SwitchDialog::OldRelayOff));
+                cx.page_state.exchange.step = Some(Step::Switch(SwitchDialog::OldRelayOff));
             }
         });
     }
@@ -105,13 +105,13 @@ fn draw_relay_move(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Synce
         && !LeftBehind::new(synced, cx.now).members.is_empty()
         && Button::link(tr!("state-move-email")).why_not(cx.read_only()).ui(ui).clicked()
     {
-        cx.drafts.exchange.is_open = false;
+        cx.page_state.exchange.is_open = false;
         cx.route(Route::EmailNewRelay);
     }
 }
 
 /// Draws the link that reverses the user's answer about the relay. An owner who has agreed uses the switch instead.
-fn draw_consent_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+fn draw_consent_link(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     let Some(operator) = synced.sync.switches.relay_operator() else { return };
     let (label, consent) = match synced.sync.switches.relay_consent {
         Some(Consent::Given) if cx.why_not(Permission::SetSync).is_none() => return,
@@ -124,7 +124,7 @@ fn draw_consent_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Syn
     }
 }
 
-fn draw_folder_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+fn draw_folder_switch(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     let name = synced.sync.switches.folder.as_deref();
     let here = folder::shared_folder(&synced.sync);
     let no_right = cx.why_not(Permission::SetSync);
@@ -141,7 +141,7 @@ fn draw_folder_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sy
                 let change =
                     Button::link(tr!("state-direct-change")).name(tr!("safety-change-folder"));
                 if change.ui(ui).clicked() {
-                    cx.drafts.exchange.step = Some(Step::Folders(FolderKind::Shared));
+                    cx.page_state.exchange.step = Some(Step::Folders(FolderKind::Shared));
                 }
             });
         }
@@ -154,7 +154,7 @@ fn draw_folder_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sy
         });
     });
     if is_pressed && head.is_on {
-        cx.drafts.exchange.step = Some(Step::Switch(SwitchDialog::FolderOff));
+        cx.page_state.exchange.step = Some(Step::Switch(SwitchDialog::FolderOff));
     } else if is_pressed {
         folders::choose_shared(ui.ctx(), cx);
     }
@@ -163,7 +163,7 @@ fn draw_folder_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sy
 /// Returns whether the dialog stays open.
 pub(super) fn draw_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     open: &mut SwitchDialog,
 ) -> bool {
@@ -214,7 +214,7 @@ pub(super) fn draw_dialog(
 }
 
 /// Asks `question` across the top of the window. Either answer ends it.
-pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: SyncQuestion) {
+pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: SyncQuestion) {
     let Some(workspace) = cx.state.workspace else { return };
     let accept = match question {
         SyncQuestion::Folder(_) => tr!("state-ask-locate"),
@@ -241,7 +241,7 @@ pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: Sync
 }
 
 /// Asks a user about background sync who has agreed to sync without seeing its tick.
-pub fn draw_background_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn draw_background_banner(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let answer = ask_across_top(
         ui,
         tr!("delivery-background-question"),

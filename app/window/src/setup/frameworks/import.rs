@@ -25,7 +25,7 @@ use crate::{
     files,
     page::PageContext,
     route::Route,
-    setup::Drafts,
+    setup::PageState,
     state::toasts::ToastKind,
     task::Task,
     theme::{self, icon},
@@ -41,7 +41,7 @@ const MAX_LISTED: usize = 8;
 
 /// State of the import.
 #[derive(Debug, Default)]
-pub struct ImportDraft {
+pub struct ImportState {
     /// The page on which the import began.
     screen: Screen,
     /// The file that is being chosen or read.
@@ -56,7 +56,7 @@ pub struct ImportDraft {
     shows_all_notes: bool,
 }
 
-impl ImportDraft {
+impl ImportState {
     pub(crate) fn is_reading(&mut self) -> bool {
         self.opening.poll().is_running()
     }
@@ -70,41 +70,41 @@ impl ImportDraft {
 }
 
 /// Returns the reason why nothing can be imported, if there is one.
-pub fn why_not<'a>(cx: &PageContext<'a, Drafts>) -> Option<&'a str> {
+pub fn why_not<'a>(cx: &PageContext<'a, PageState>) -> Option<&'a str> {
     let no_folder = cx.state.data_dir.is_none().then_some(tr!("frameworks-no-folder"));
     cx.state.read_only.as_deref().or(no_folder)
 }
 
 /// Begins an import with the file that `opening` reads.
-fn begin(cx: &mut PageContext<'_, Drafts>, opening: Task<OpenedFile, String>) {
-    cx.drafts.frameworks.import =
-        ImportDraft { screen: cx.state.screen, opening, ..ImportDraft::default() };
+fn begin(cx: &mut PageContext<'_, PageState>, opening: Task<OpenedFile, String>) {
+    cx.page_state.frameworks.import =
+        ImportState { screen: cx.state.screen, opening, ..ImportState::default() };
 }
 
 /// Lets the user choose a file, and reads it.
-pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
+pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
     begin(cx, files::open_with(ctx, tr!("frameworks-import"), reading::read_path));
 }
 
 /// Reads a file that was dropped on the window.
-pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
+pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     begin(cx, Task::spawn(ctx.clone(), move || Some(reading::read_path(&path))));
 }
 
 /// Collects the results of background threads: a file that was read, or a framework that was stored.
-fn update_draft(cx: &mut PageContext<'_, Drafts>) {
-    let draft = &mut cx.drafts.frameworks.import;
-    match draft.opening.take() {
+fn update_state(cx: &mut PageContext<'_, PageState>) {
+    let state = &mut cx.page_state.frameworks.import;
+    match state.opening.take() {
         None => {}
-        Some(Err(sentence)) => draft.problem = Some(sentence),
+        Some(Err(sentence)) => state.problem = Some(sentence),
         Some(Ok(OpenedFile::Table(path))) => return cx.route(Route::ReadQuestions(path)),
-        Some(Ok(OpenedFile::Other(result))) => draft.result = Some(result),
+        Some(Ok(OpenedFile::Other(result))) => state.result = Some(result),
     }
-    match draft.storing.take() {
+    match state.storing.take() {
         None => {}
-        Some(Err(sentence)) => draft.problem = Some(sentence),
+        Some(Err(sentence)) => state.problem = Some(sentence),
         Some(Ok(item)) => {
-            *draft = ImportDraft::default();
+            *state = ImportState::default();
             cx.shared.packs.read_again();
             let (title, remedy) = item.describe();
             let headline = tr!("frameworks-kept", title = title);
@@ -114,10 +114,10 @@ fn update_draft(cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Draws the import.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     cx.shared.packs.update(ui.ctx(), cx.state.library_folders());
-    update_draft(cx);
-    let name = cx.drafts.frameworks.import.result.as_ref().map(|it| it.name.clone());
+    update_state(cx);
+    let name = cx.page_state.frameworks.import.result.as_ref().map(|it| it.name.clone());
     let head = PageHead {
         title: tr!("frameworks-import"),
         subtitle: name.as_deref().unwrap_or(tr!("frameworks-import-subtitle")),
@@ -127,24 +127,24 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         goes_back = Button::ghost(tr!("shell-back")).icon(icon::ARROW_LEFT).ui(ui).clicked();
     };
     layout::page(ui, theme::PAGE, &head, actions, |ui| {
-        if let Some(sentence) = &cx.drafts.frameworks.import.problem {
+        if let Some(sentence) = &cx.page_state.frameworks.import.problem {
             let sentence = labels::capitalize(sentence);
             feedback::error_card(ui, &sentence, tr!("frameworks-nothing-stored"), None);
             ui.add_space(theme::S);
         }
-        if cx.drafts.frameworks.import.opening.is_running() {
+        if cx.page_state.frameworks.import.opening.is_running() {
             feedback::waiting(ui, tr!("frameworks-reading"));
         }
-        let Some(result) = cx.drafts.frameworks.import.result.take() else { return };
+        let Some(result) = cx.page_state.frameworks.import.result.take() else { return };
         draw_result(ui, cx, &result);
-        cx.drafts.frameworks.import.result = Some(result);
+        cx.page_state.frameworks.import.result = Some(result);
     });
     if goes_back {
-        cx.drafts.frameworks.import = ImportDraft::default();
+        cx.page_state.frameworks.import = ImportState::default();
     }
 }
 
-fn draw_result(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, result: &ReadingResult) {
+fn draw_result(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, result: &ReadingResult) {
     if let Some(ImportedItem::Crosswalks(all)) = &result.item {
         for it in all {
             draw_crosswalk(ui, it);
@@ -224,19 +224,19 @@ fn format_name(format: SourceFormat) -> String {
 }
 
 /// Draws the button that stores the framework on this device.
-fn draw_store_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, result: &ReadingResult) {
+fn draw_store_button(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, result: &ReadingResult) {
     let Some(item) = &result.item else { return };
     let why_not = why_not(cx);
-    let draft = &mut cx.drafts.frameworks.import;
-    let is_storing = draft.storing.is_running().then_some(tr!("frameworks-writing"));
-    let is_reading = draft.opening.is_running().then_some(tr!("frameworks-reading"));
+    let state = &mut cx.page_state.frameworks.import;
+    let is_storing = state.storing.is_running().then_some(tr!("frameworks-writing"));
+    let is_reading = state.opening.is_running().then_some(tr!("frameworks-reading"));
     let button = Button::primary(tr!("frameworks-keep")).icon(icon::SAVE);
     if button.why_not(why_not.or(is_storing).or(is_reading)).ui(ui).clicked() {
         store(ui, cx, item.clone());
     }
 }
 
-fn store(ui: &Ui, cx: &mut PageContext<'_, Drafts>, item: ImportedItem) {
+fn store(ui: &Ui, cx: &mut PageContext<'_, PageState>, item: ImportedItem) {
     let folder = cx.state.workspace_folder().or_else(|| cx.state.data_dir.clone());
     let Some(folder) = folder else { return };
     let work = move || {
@@ -246,17 +246,17 @@ fn store(ui: &Ui, cx: &mut PageContext<'_, Drafts>, item: ImportedItem) {
         };
         Some(stored.map_err(to_sentence))
     };
-    cx.drafts.frameworks.import.storing = Task::spawn(ui.ctx().clone(), work);
+    cx.page_state.frameworks.import.storing = Task::spawn(ui.ctx().clone(), work);
 }
 
-fn draw_notes(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, imported: &ImportedFramework) {
+fn draw_notes(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, imported: &ImportedFramework) {
     if imported.skipped.is_empty() {
         return;
     }
     let title = tr!("frameworks-notes", n = imported.skipped.len());
     section(ui, &title, |ui| {
         draw_english_note(ui);
-        let shows_all = cx.drafts.frameworks.import.shows_all_notes;
+        let shows_all = cx.page_state.frameworks.import.shows_all_notes;
         let most = if shows_all { imported.skipped.len() } else { MAX_LISTED };
         for it in imported.skipped.iter().take(most) {
             ui.horizontal_top(|ui| {
@@ -269,22 +269,22 @@ fn draw_notes(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, imported: &Imported
 }
 
 /// Draws the button that shows the rest of a list with `count` entries.
-fn draw_more_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, count: usize) {
-    let shows_all = &mut cx.drafts.frameworks.import.shows_all_notes;
+fn draw_more_button(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, count: usize) {
+    let shows_all = &mut cx.page_state.frameworks.import.shows_all_notes;
     if !*shows_all && count > MAX_LISTED {
         *shows_all =
             Button::ghost(&tr!("frameworks-more", n = count - MAX_LISTED)).ui(ui).clicked();
     }
 }
 
-fn draw_problems(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, problems: &[ImportProblem]) {
+fn draw_problems(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, problems: &[ImportProblem]) {
     let headline = tr!("frameworks-problems", n = problems.len());
     feedback::error_card(ui, &headline, tr!("frameworks-nothing-stored"), None);
     if problems.iter().any(explain::is_english_only) {
         draw_english_note(ui);
     }
     ui.add_space(theme::S);
-    let shows_all = cx.drafts.frameworks.import.shows_all_notes;
+    let shows_all = cx.page_state.frameworks.import.shows_all_notes;
     let most = if shows_all { problems.len() } else { MAX_LISTED };
     for it in problems.iter().take(most) {
         let place = match it.line {
@@ -305,16 +305,16 @@ fn draw_problems(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, problems: &[Impo
 /// Parses the same file again with other options.
 fn parse_again(
     ui: &Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     result: &ReadingResult,
     options: ReadingOptions,
 ) {
-    let draft = &mut cx.drafts.frameworks.import;
+    let state = &mut cx.page_state.frameworks.import;
     let name = result.name.clone();
     let source = Arc::clone(&result.source);
     let work = move || Some(Ok(reading::parse_file(name, source, options)));
-    draft.problem = None;
-    draft.opening = Task::spawn(ui.ctx().clone(), work);
+    state.problem = None;
+    state.opening = Task::spawn(ui.ctx().clone(), work);
 }
 
 /// Draws a note that the following texts are only available in English, if the window has another language.

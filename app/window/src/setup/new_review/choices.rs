@@ -6,7 +6,7 @@ use muster_model::{control::op::Secrecy, review::ReviewedAssessment, snapshot::W
 use muster_system::local_time;
 
 use super::{
-    FIELD_WIDTH, NewReviewDraft,
+    FIELD_WIDTH, NewReviewState,
     data::{
         NewReviewForm, NewReviewPage, ReviewSubject,
         migration::{MigrationPreview, migration_key},
@@ -16,7 +16,7 @@ use super::{
 use crate::{
     page::{PageContext, day_field},
     route::Route,
-    setup::{Drafts, frameworks::import},
+    setup::{PageState, frameworks::import},
     theme,
     widgets::{Button, feedback, field, layout, picker, section},
 };
@@ -24,14 +24,14 @@ use crate::{
 /// Draws everything that is behind “More”.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     page: &NewReviewPage,
 ) {
     section(ui, tr!("new-review-framework"), |ui| draw_frameworks(ui, cx, workspace, page));
-    let draft = &mut cx.drafts.new_review;
-    section(ui, tr!("new-review-what"), |ui| draw_subjects(ui, draft, workspace, page));
-    let form = draft.form(workspace);
+    let state = &mut cx.page_state.new_review;
+    section(ui, tr!("new-review-what"), |ui| draw_subjects(ui, state, workspace, page));
+    let form = state.form(workspace);
     ui.scope(|ui| {
         ui.set_max_width(FIELD_WIDTH);
         let today = local_time::local_day(cx.now);
@@ -50,21 +50,21 @@ pub(super) fn ui(
 /// Draws the likely frameworks, or all on request, and the sets of questions of the chosen one.
 pub(super) fn draw_frameworks(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
     page: &NewReviewPage,
 ) {
-    let draft = &mut cx.drafts.new_review;
-    let lists_all = draft.lists_frameworks;
+    let state = &mut cx.page_state.new_review;
+    let lists_all = state.lists_frameworks;
     for choice in page.frameworks.iter().filter(|it| lists_all || it.is_shortlisted) {
         let hash = choice.framework.hash();
         let is_chosen = hash == page.framework.hash();
         let about = if is_chosen { choice.describe_fully() } else { choice.facts.clone() };
         let card =
             layout::keyed(ui, hash, |ui| picker::option_card(ui, &choice.title, &about, is_chosen));
-        draft.lists_frameworks &= !card.inner;
+        state.lists_frameworks &= !card.inner;
         if card.inner && !is_chosen {
-            draft.form(workspace).choose_framework(&choice.framework);
+            state.form(workspace).choose_framework(&choice.framework);
         }
     }
     if lists_all {
@@ -74,7 +74,7 @@ pub(super) fn draw_frameworks(
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing.x = theme::XL;
         if !lists_all {
-            cx.drafts.new_review.lists_frameworks =
+            cx.page_state.new_review.lists_frameworks =
                 Button::link(tr!("new-review-other-framework")).ui(ui).clicked();
         } else if Button::link(tr!("frameworks-import"))
             .why_not(import::why_not(cx))
@@ -84,10 +84,10 @@ pub(super) fn draw_frameworks(
             cx.route(Route::ImportFramework);
         }
         if Button::link(tr!("frameworks-look")).ui(ui).clicked() {
-            cx.drafts.frameworks.show_questions(&page.framework);
+            cx.page_state.frameworks.show_questions(&page.framework);
         }
     });
-    draw_question_sets(ui, cx.drafts.new_review.form(workspace), page);
+    draw_question_sets(ui, cx.page_state.new_review.form(workspace), page);
 }
 
 fn draw_question_sets(ui: &mut Ui, form: &mut NewReviewForm, page: &NewReviewPage) {
@@ -104,14 +104,14 @@ fn draw_question_sets(ui: &mut Ui, form: &mut NewReviewForm, page: &NewReviewPag
 /// Draws the assessments to choose from, with the preview of a migration or the names of a new one.
 fn draw_subjects(
     ui: &mut Ui,
-    draft: &mut NewReviewDraft,
+    state: &mut NewReviewState,
     workspace: &Workspace,
     page: &NewReviewPage,
 ) {
     if page.subjects.len() > 1 {
         for it in &page.subjects {
             if picker::option(ui, &it.title, &it.facts, it.subject == page.subject) {
-                draft.form(workspace).subject = Some(it.subject);
+                state.form(workspace).subject = Some(it.subject);
             }
         }
     }
@@ -119,16 +119,16 @@ fn draw_subjects(
         && let Some(assessment) = workspace.assessments.get(&migrate.from)
     {
         let key = migration_key(workspace, assessment, &migrate.to);
-        if draft.migration.as_ref().is_none_or(|(known, _)| *known != key) {
-            draft.migration =
+        if state.migration.as_ref().is_none_or(|(known, _)| *known != key) {
+            state.migration =
                 MigrationPreview::new(workspace, assessment, &migrate.to).map(|it| (key, it));
         }
-        if let Some((_, preview)) = &draft.migration {
+        if let Some((_, preview)) = &state.migration {
             migration::ui(ui, preview);
         }
     }
     if page.subject == ReviewSubject::New {
-        let form = draft.form(workspace);
+        let form = state.form(workspace);
         ui.columns_const(|[left, right]| {
             field::field(left, tr!("new-review-name"), &page.default_name, &mut form.name);
             let hint = tr!("new-review-scope-hint");

@@ -6,7 +6,7 @@ use muster_system::installation;
 
 use crate::{
     page::PageContext,
-    setup::Drafts,
+    setup::PageState,
     widgets::{
         Button,
         dialog::{self, DialogResult},
@@ -15,16 +15,16 @@ use crate::{
 };
 
 /// Opens the dialog. Without the file it shows Muster's own licence, and says that the others are missing.
-pub(super) fn open_dialog(cx: &mut PageContext<'_, Drafts>) {
+pub(super) fn open_dialog(cx: &mut PageContext<'_, PageState>) {
     let text = installation::read_licences().unwrap_or_else(|| {
         [tr!("settings-licences-none"), include_str!("../../../../../LICENSE-MIT")].join("\n\n")
     });
-    cx.drafts.settings.licences = Some(text.lines().map(str::to_owned).collect());
+    cx.page_state.settings.licences = Some(text.lines().map(str::to_owned).collect());
 }
 
 /// Draws the dialog if it is open. The text has thousands of lines, so only the visible ones are laid out.
-pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let Some(lines) = &cx.drafts.settings.licences else { return };
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let Some(lines) = &cx.page_state.settings.licences else { return };
     let result = dialog::show(ui, tr!("settings-licences"), 780.0, |ui| {
         let title = tr!("settings-version", version = env!("CARGO_PKG_VERSION"));
         dialog::head(ui, &title, tr!("settings-licences-about"));
@@ -46,6 +46,6 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         dialog::only_button(ui, Button::secondary(tr!("shell-close")))
     });
     if result != DialogResult::Open {
-        cx.drafts.settings.licences = None;
+        cx.page_state.settings.licences = None;
     }
 }

@@ -7,7 +7,7 @@ use muster_report::profile::{ProfileFile, ProfileText};
 use crate::{
     files,
     page::PageContext,
-    setup::Drafts,
+    setup::PageState,
     task::Task,
     theme::{self, icon},
     widgets::{Button, field, status},
@@ -15,22 +15,23 @@ use crate::{
 
 /// Input for the profile.
 #[derive(Debug, Default)]
-pub(super) struct ProfileDraft {
+pub(super) struct ProfileState {
     /// The author line as typed; `None` until its field is drawn.
     author: Option<String>,
     storing: Task<Result<(), Advice>, String>,
 }
 
-pub(super) fn draw_author(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, title: &str) {
-    let typed = cx.drafts.settings.profile.author.get_or_insert_with(|| cx.state.read_author());
+pub(super) fn draw_author(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, title: &str) {
+    let typed = cx.page_state.settings.profile.author.get_or_insert_with(|| cx.state.read_author());
     let width = ui.available_width();
     if field::bare(ui, title, tr!("results-findings-author-hint"), width, typed).lost_focus() {
         save_author(cx);
     }
 }
 
-pub(super) fn save_author(cx: &mut PageContext<'_, Drafts>) {
-    if let (Some(typed), Some(dir)) = (cx.drafts.settings.profile.author.take(), &cx.state.data_dir)
+pub(super) fn save_author(cx: &mut PageContext<'_, PageState>) {
+    if let (Some(typed), Some(dir)) =
+        (cx.page_state.settings.profile.author.take(), &cx.state.data_dir)
         && typed != cx.state.read_author()
         && let Err(failure) = ProfileText::Author.write(dir, &typed)
     {
@@ -40,12 +41,12 @@ pub(super) fn save_author(cx: &mut PageContext<'_, Drafts>) {
 
 pub(super) fn draw_file(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     file: ProfileFile,
     title: &str,
 ) {
     let Some(dir) = cx.state.data_dir.clone() else { return };
-    if let Some(Err(failure)) = cx.drafts.settings.profile.storing.take_value() {
+    if let Some(Err(failure)) = cx.page_state.settings.profile.storing.take_value() {
         cx.show_failure(failure);
     }
     let choose = match file {
@@ -62,7 +63,7 @@ pub(super) fn draw_file(
                 cx.show_failure(failure);
             }
         } else if Button::secondary(choose).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
-            cx.drafts.settings.profile.storing =
+            cx.page_state.settings.profile.storing =
                 files::open_with(ui.ctx(), choose, move |path| Ok(file.store(&dir, path)));
         }
     });

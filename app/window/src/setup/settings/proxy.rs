@@ -7,7 +7,7 @@ use muster_sync::transport::net::ProxyUrl;
 use crate::{
     bridge::requests::SetProxy,
     page::PageContext,
-    setup::Drafts,
+    setup::PageState,
     theme,
     widgets::{
         Button,
@@ -17,10 +17,10 @@ use crate::{
 };
 
 /// Draws the links that set a proxy, and that return to the system's.
-pub(super) fn draw_links(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+pub(super) fn draw_links(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     if Button::link(tr!("settings-proxy")).ui(ui).clicked() {
         let saved = cx.node_state.proxy.as_ref().map(ProxyUrl::to_string);
-        cx.drafts.settings.proxy = Some(saved.unwrap_or_default());
+        cx.page_state.settings.proxy = Some(saved.unwrap_or_default());
     }
     if cx.node_state.proxy.is_some() && Button::link(tr!("settings-proxy-remove")).ui(ui).clicked()
     {
@@ -29,8 +29,8 @@ pub(super) fn draw_links(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Draws the dialog, if it is open.
-pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let Some(text) = &mut cx.drafts.settings.proxy else { return };
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let Some(text) = &mut cx.page_state.settings.proxy else { return };
     // The dialog returns the proxy to use, or `None` if the user cancels.
     let result = dialog::show(ui, tr!("settings-proxy"), 560.0, |ui| {
         dialog::head(ui, tr!("settings-proxy-title"), tr!("settings-proxy-about"));
@@ -51,5 +51,5 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         DialogResult::Dismissed | DialogResult::With(None) => {}
         DialogResult::With(proxy @ Some(_)) => cx.send(SetProxy { proxy }),
     }
-    cx.drafts.settings.proxy = None;
+    cx.page_state.settings.proxy = None;
 }

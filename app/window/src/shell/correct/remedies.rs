@@ -31,7 +31,7 @@ use crate::{
 
 /// Carries out `remedy`, or opens its dialog.
 pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, review: ReviewId) {
-    cx.drafts.correct = match remedy {
+    cx.page_state.correct = match remedy {
         Remedy::Correct => {
             CorrectionDialog::NewVersion(CorrectReview { review, reason: String::new() })
         }
@@ -73,7 +73,7 @@ fn ask_others(cx: &mut ShellContext<'_>) {
     let Some(extension) = defaults::extension(shown.workspace, shown.review, today) else { return };
     match cx.prepare(&extension) {
         Ok(changeset) => {
-            cx.drafts.correct = CorrectionDialog::Showing(cx.commit_task(changeset), None);
+            cx.page_state.correct = CorrectionDialog::Showing(cx.commit_task(changeset), None);
         }
         Err(reason) => cx.show_warning(tr!("shell-no-change"), &reason),
     }
@@ -102,7 +102,7 @@ pub(super) fn show_when_written(
                         (true, false) => Screen::Collect,
                         (false, _) => next_step::first_page(situation, Some(review)),
                     };
-                cx.drafts.answer.show_answers_of(None);
+                cx.page_state.answer.show_answers_of(None);
                 cx.effects.extend([
                     Effect::ShowReview(id),
                     Effect::ShowQuestion(question),

@@ -15,7 +15,7 @@ use super::parse_again;
 use crate::{
     page::PageContext,
     setup::{
-        Drafts,
+        PageState,
         frameworks::reading::{ReadingOptions, ReadingResult},
     },
     theme,
@@ -25,7 +25,7 @@ use crate::{
 /// Draws the options. A change reads the file again.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &mut PageContext<'_, PageState>,
     result: &ReadingResult,
     imported: &ImportedFramework,
 ) {

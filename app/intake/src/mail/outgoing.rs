@@ -1,4 +1,4 @@
-//! Mail drafts as files. Mail programs open them ready to send.
+//! Outgoing mails as files. Mail programs open them ready to send.
 
 use mail_builder::{
     headers::{address::Address, raw::Raw, text::Text},
@@ -30,7 +30,7 @@ impl MailLink {
 
 /// A mail that the user sends with their own program.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct MailDraft {
+pub struct OutgoingMail {
     /// Name of the recipient.
     pub name: String,
     /// Address of the recipient; empty if unknown. Several are separated by commas, and get blind copies.
@@ -40,15 +40,15 @@ pub struct MailDraft {
     pub attachment: Option<AttachedFile>,
 }
 
-impl MailDraft {
+impl OutgoingMail {
     /// Returns whether the mail goes to several people, who must not see each other's addresses.
     pub fn is_to_several(&self) -> bool {
         self.address.contains(',')
     }
 
-    /// Returns the draft as an `.eml` file. The mail program adds sender and date.
+    /// Returns the mail as an `.eml` file. The mail program adds sender and date.
     pub fn to_text(&self) -> String {
-        // `MessageBuilder` would add a date and a message id, which a draft must not have.
+        // `MessageBuilder` would add a date and a message id, which an unsent mail must not have.
         let mut mail = MimePart::new("text/plain", self.text.body.as_str());
         if let Some(AttachedFile { name, bytes }) = &self.attachment {
             let kind = if super::has_extension(name, &["xlsx"]) {
@@ -76,7 +76,7 @@ impl MailDraft {
         String::from_utf8_lossy(&bytes).into_owned()
     }
 
-    /// Returns a link that opens the mail in programs that can't send a draft file. It carries no attachment.
+    /// Returns a link that opens the mail in programs that can't send such a file. It carries no attachment.
     pub fn to_link(&self) -> MailLink {
         let address = percent_encode(&self.address).replace("%40", "@").replace("%2C%20", ",");
         let subject = percent_encode(&self.text.subject);
@@ -115,9 +115,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_draft_is_read_back_with_its_texts_and_its_sheet() {
+    fn a_mail_is_read_back_with_its_texts_and_its_sheet() {
         let subject = ["Überprüfung"; 12].join(" ");
-        let draft = MailDraft {
+        let outgoing = OutgoingMail {
             name: "Jörg\r\nBcc: eve".to_owned(),
             address: "joerg@example.org".to_owned(),
             text: RequestText {
@@ -129,14 +129,14 @@ mod tests {
                 bytes: vec![0, 10, 255],
             }),
         };
-        let text = draft.to_text();
+        let text = outgoing.to_text();
         let mail = mailparse::parse_mail(text.as_bytes()).unwrap();
         let names: Vec<String> = mail.headers.iter().map(mailparse::MailHeader::get_key).collect();
         assert_eq!(names, ["X-Unsent", "Content-Type", "To", "Subject", "MIME-Version"]);
         assert_eq!(mail.headers.get_first_value("Subject"), Some(subject));
         let body = &mail.subparts[0];
         let sheet = &mail.subparts[1];
-        assert!(body.get_body().unwrap().lines().eq(draft.text.body.lines()), "{text}");
+        assert!(body.get_body().unwrap().lines().eq(outgoing.text.body.lines()), "{text}");
         assert_eq!(sheet.get_body_raw().unwrap(), [0, 10, 255]);
         assert_eq!(sheet.get_content_disposition().params["filename"], "Jörg.xlsx");
     }
@@ -145,7 +145,7 @@ mod tests {
     fn a_link_has_the_text_only_if_all_of_it_fits() {
         let link = |body: String| {
             let text = RequestText { subject: "R&D".to_owned(), body };
-            MailDraft {
+            OutgoingMail {
                 name: String::new(),
                 address: "a+b@example.org".to_owned(),
                 text,

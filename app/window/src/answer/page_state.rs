@@ -14,12 +14,12 @@ use muster_sync::node::state::NodeState;
 
 use super::{
     AnswerPageKey, EditorField,
-    attached::AttachmentDraft,
+    attached::AttachmentState,
     data::{
         AnswerCard, AnswerContext, AnswerFields, AnswerFilter, AnswerPage, AnswerPlace,
         FieldProblem, PendingAnswers, SaveTrigger,
     },
-    interview::InterviewDraft,
+    interview::InterviewState,
 };
 use crate::{
     page::{memo::PageMemo, question_list::QuestionScroll},
@@ -28,7 +28,7 @@ use crate::{
 
 /// Choices and input on Answer.
 #[derive(Debug, Default)]
-pub struct AnswerDraft {
+pub struct AnswerPageState {
     /// The guest whose answers are recorded; `None` for the user's own.
     pub(super) guest: Option<MemberId>,
     pub(super) filter: Option<AnswerFilter>,
@@ -49,7 +49,7 @@ pub struct AnswerDraft {
     pub(super) pending: PendingAnswers,
     /// Notes without an answer that were sent to the node and aren't saved yet.
     pub(super) pending_notes: BTreeMap<AnswerPlace, String>,
-    pub(super) interview: InterviewDraft,
+    pub(super) interview: InterviewState,
     /// Time of the frame in which the last pending answer was added, in seconds since the window was opened.
     pub(super) sent_at: f64,
     /// Questions of the review with input that can't be saved yet, and the problem.
@@ -74,18 +74,18 @@ pub struct AnswerDraft {
     pub(super) is_stepping: bool,
     /// Whether the answer field gets the focus as soon as no dialog is open.
     pub(super) awaits_focus: bool,
-    pub(crate) attached: AttachmentDraft,
+    pub(crate) attached: AttachmentState,
     pub(super) scroll: QuestionScroll,
     pub(super) page: PageMemo<AnswerPageKey, AnswerPage>,
     /// The page model with the current question included, if the filter hides it.
     pub(super) page_with_current: PageMemo<AnswerPageKey, AnswerPage>,
 }
 
-impl AnswerDraft {
+impl AnswerPageState {
     /// Shows the answers of `guest`; the user's own if there is none.
     pub fn show_answers_of(&mut self, guest: Option<MemberId>) {
         self.guest = guest;
-        self.interview = InterviewDraft::default();
+        self.interview = InterviewState::default();
     }
 
     /// Returns whether the answers of a guest are shown.

@@ -22,15 +22,15 @@ type BadgeMemo = PageMemo<(Option<ReviewId>, u64), Option<String>>;
 
 /// The state that the pages and the shell keep between frames, such as unsaved input.
 #[derive(Debug, Default)]
-pub struct PageDrafts {
-    pub home: home::HomeDraft,
-    pub answer: answer::AnswerDraft,
-    pub collect: collect::Drafts,
-    pub discuss: discuss::Drafts,
-    pub result: result::Drafts,
-    pub plan: plan::Drafts,
-    pub setup: setup::Drafts,
-    pub intake: intake::Drafts,
+pub struct ShellState {
+    pub home: home::HomeState,
+    pub answer: answer::AnswerPageState,
+    pub collect: collect::PageState,
+    pub discuss: discuss::PageState,
+    pub result: result::PageState,
+    pub plan: plan::PageState,
+    pub setup: setup::PageState,
+    pub intake: intake::PageState,
     /// The guide that is shown in the help, which the key `?` opens.
     pub guide: Option<Guide>,
     /// A new recovery code. It is shown until the user has written it down.
@@ -39,8 +39,8 @@ pub struct PageDrafts {
     pub recovery_file: recovery_code::CodeCopies,
     /// Corrections of names, due dates and reviews.
     pub correct: correct::CorrectionDialog,
-    pub continuation: continuation::ContinuationDraft,
-    pub erasures: erasures::ErasureDraft,
+    pub continuation: continuation::ContinuationState,
+    pub erasures: erasures::ErasureState,
     /// The exchange over the network that Sync now began.
     pub exchange: Task<SyncSummary>,
     /// The choice that “Open a file” began.
@@ -49,13 +49,13 @@ pub struct PageDrafts {
     /// The check that Verify began.
     pub verification: Task<VerifyReport>,
     /// In the details panel beside a page.
-    pub details: details::DetailsDraft,
+    pub details: details::DetailsState,
     /// The texts beside the entries of the sidebar.
     pub badges: BTreeMap<Screen, BadgeMemo>,
 }
 
-impl PageDrafts {
-    /// Exchanges the drafts with those of another workspace. A draft belongs to one workspace unless it is listed here.
+impl ShellState {
+    /// Exchanges the state with that of another workspace. A page's state belongs to one workspace unless it is listed here.
     pub fn swap_workspace(&mut self, other: &mut Self) {
         swap(self, other);
         // These belong to the device.
@@ -77,8 +77,8 @@ impl PageDrafts {
     }
 }
 
-/// The context of the shell, which alone has the drafts of all pages.
-pub type ShellContext<'a> = PageContext<'a, PageDrafts>;
+/// The context of the shell, which alone has the state of all pages.
+pub type ShellContext<'a> = PageContext<'a, ShellState>;
 
 /// The contexts that the shell passes to the pages.
 impl ShellContext<'_> {
@@ -86,35 +86,35 @@ impl ShellContext<'_> {
         home::data::Agenda::new(self)
     }
 
-    pub(crate) fn for_home(&mut self) -> PageContext<'_, home::HomeDraft> {
+    pub(crate) fn for_home(&mut self) -> PageContext<'_, home::HomeState> {
         self.narrow(|it| &mut it.home)
     }
 
-    pub(crate) fn for_answer(&mut self) -> PageContext<'_, answer::AnswerDraft> {
+    pub(crate) fn for_answer(&mut self) -> PageContext<'_, answer::AnswerPageState> {
         self.narrow(|it| &mut it.answer)
     }
 
-    pub(crate) fn for_collect(&mut self) -> PageContext<'_, collect::Drafts> {
+    pub(crate) fn for_collect(&mut self) -> PageContext<'_, collect::PageState> {
         self.narrow(|it| &mut it.collect)
     }
 
-    pub(crate) fn for_discuss(&mut self) -> PageContext<'_, discuss::Drafts> {
+    pub(crate) fn for_discuss(&mut self) -> PageContext<'_, discuss::PageState> {
         self.narrow(|it| &mut it.discuss)
     }
 
-    pub(crate) fn for_result(&mut self) -> PageContext<'_, result::Drafts> {
+    pub(crate) fn for_result(&mut self) -> PageContext<'_, result::PageState> {
         self.narrow(|it| &mut it.result)
     }
 
-    pub(crate) fn for_plan(&mut self) -> PageContext<'_, plan::Drafts> {
+    pub(crate) fn for_plan(&mut self) -> PageContext<'_, plan::PageState> {
         self.narrow(|it| &mut it.plan)
     }
 
-    pub(crate) fn for_setup(&mut self) -> PageContext<'_, setup::Drafts> {
+    pub(crate) fn for_setup(&mut self) -> PageContext<'_, setup::PageState> {
         self.narrow(|it| &mut it.setup)
     }
 
-    pub(crate) fn for_intake(&mut self) -> PageContext<'_, intake::Drafts> {
+    pub(crate) fn for_intake(&mut self) -> PageContext<'_, intake::PageState> {
         self.narrow(|it| &mut it.intake)
     }
 }
