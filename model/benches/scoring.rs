@@ -110,7 +110,7 @@ fn read_the_answers_of_500_people(bencher: Bencher<'_, '_>) {
         | AnswerValue::Number(_) => 0,
     };
     bencher.bench(|| {
-        let all = inputs.answers.values().flat_map(|it| it.values().map(|it| &**it));
+        let all = inputs.answers.values().flat_map(|answers| answers.values().map(|it| &**it));
         black_box(all.map(option_length).sum::<usize>())
     });
 }

@@ -60,7 +60,7 @@ fn every_intent_that_both_front_ends_name_has_a_row() {
     let sources = packages.map(|it| read_sources(&repository().join(it))).concat();
     let names_after = |marker: &str| -> BTreeSet<&str> {
         let rests = sources.split(marker).skip(1);
-        rests.filter_map(|it| it.split(|it: char| !it.is_alphanumeric()).next()).collect()
+        rests.filter_map(|rest| rest.split(|it: char| !it.is_alphanumeric()).next()).collect()
     };
     let types = &names_after("pub struct ") | &names_after("pub enum ");
     let mut intents = &(&names_after(" Intent for ") | &names_after("Case for ")) & &types;

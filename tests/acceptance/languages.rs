@@ -207,11 +207,11 @@ fn read_messages(language: &str) -> Messages {
         let resource = read.unwrap_or_else(|(_, errors)| panic!("{language}/{area}: {errors:?}"));
         for entry in resource.body {
             match entry {
-                Entry::Message(it) => {
-                    let key = it.id.name.to_owned();
+                Entry::Message(parsed) => {
+                    let key = parsed.id.name.to_owned();
                     let mut message = Message::default();
-                    it.value.iter().for_each(|it| message.add_pattern(it));
-                    if !key.starts_with(&format!("{area}-")) || !it.attributes.is_empty() {
+                    parsed.value.iter().for_each(|it| message.add_pattern(it));
+                    if !key.starts_with(&format!("{area}-")) || !parsed.attributes.is_empty() {
                         messages
                             .problems
                             .push(format!("{language}/{area}: {key} does not belong there"));
@@ -266,8 +266,8 @@ fn the_window_shows_only_texts_from_tr() {
     let mut problems = Vec::new();
     let mut files_with_texts = BTreeSet::new();
     for (name, source) in sources() {
-        let is_in = |it: &&str| {
-            name.strip_prefix(*it).is_some_and(|it| it.is_empty() || it.starts_with('/'))
+        let is_in = |folder: &&str| {
+            name.strip_prefix(*folder).is_some_and(|it| it.is_empty() || it.starts_with('/'))
         };
         if !TRANSLATED.iter().any(is_in) || MARKUP.iter().any(|it| name == *it) {
             continue;

@@ -342,8 +342,8 @@ fn review_of_scores(scores: &[Value], weights: &[&Value], highest: Option<&Exact
 /// - An unknown condition depends on the question `never`, which isn't answered.
 fn check_visibility(case: &Value) -> Result<(), String> {
     let rule = &case["input"]["depends_on"];
-    let texts = |it: &Value| -> Vec<String> {
-        it.as_array().unwrap().iter().map(|it| it.as_str().unwrap().to_owned()).collect()
+    let texts = |list: &Value| -> Vec<String> {
+        list.as_array().unwrap().iter().map(|it| it.as_str().unwrap().to_owned()).collect()
     };
     let needed = texts(&rule["answers"]);
     let given = texts(&case["input"]["dependency_answer"]);

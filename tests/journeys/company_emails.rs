@@ -133,10 +133,12 @@ fn recorded(mara: &User, name: &str) -> Vec<(String, Option<(AnswerValue, String
         .into_iter()
         .filter(|it| framework.scale_of(it).is_some());
     scored
-        .map(|it| {
+        .map(|question| {
             (
-                it.reference.clone(),
-                review.answer_of(member, &it.id).map(|it| (it.value.clone(), it.note.clone())),
+                question.reference.clone(),
+                review
+                    .answer_of(member, &question.id)
+                    .map(|it| (it.value.clone(), it.note.clone())),
             )
         })
         .collect()

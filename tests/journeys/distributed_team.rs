@@ -71,8 +71,8 @@ fn run_review(team: &Team, level: usize) -> String {
 
     for name in COLLEAGUES {
         let mut colleague = team.start(name);
-        colleague.wait("the signed result", |it| {
-            let app = it.state();
+        colleague.wait("the signed result", |window| {
+            let app = window.state();
             let review = app.state().review(app.node_state());
             review.is_some_and(|it| {
                 it.state == ReviewState::Closed && it.fingerprint == signed.fingerprint

@@ -147,8 +147,8 @@ fn after_the_founder_has_left_the_successor_is_led_to_a_code_that_restores() {
     let mut mara = team.start("Mara");
     mara.wait_for_peer();
     mara.click_each(&["Collect", "More for Mara Okonjo", "Leave", "Leave now"]);
-    mara.wait("her departure", |it| {
-        let app = it.state();
+    mara.wait("her departure", |window| {
+        let app = window.state();
         app.state().workspace(app.node_state()).is_some_and(|it| it.owners().count() == 1)
     });
     drop(mara);

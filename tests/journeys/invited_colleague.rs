@@ -150,10 +150,11 @@ fn a_person_who_is_accepted_with_a_colleagues_invitation_is_no_longer_awaited() 
     let invitation = invite_ben(&team);
     team.accept("Ben", &invitation);
     let mut mara = team.start("Mara");
-    mara.wait("Ben", |it| {
-        it.state()
+    mara.wait("Ben", |window| {
+        window
             .state()
-            .workspace(it.state().node_state())
+            .state()
+            .workspace(window.state().node_state())
             .is_some_and(|it| it.members.len() == 2)
     });
     mara.click("Add people");

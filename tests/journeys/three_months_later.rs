@@ -77,7 +77,9 @@ fn plan_the_fixes(mara: &mut User, due: Date) -> Vec<String> {
     mara.window.key_press(Key::Tab);
     mara.wait("the decision in the preview", |window| {
         let mut pictures = window.query_all_by_role(Role::Image);
-        pictures.any(|it| it.accesskit_node().label().is_some_and(|it| it.contains("Fund the")))
+        pictures.any(|picture| {
+            picture.accesskit_node().label().is_some_and(|it| it.contains("Fund the"))
+        })
     });
     board::assert_says(&board::read_page(mara), &["Fund the night watch", "Total €5,000"]);
     mara.take_clicks();

@@ -275,9 +275,9 @@ impl User {
 
     /// Waits until the window has connected to another laptop, which takes less time than a person's first click.
     pub(super) fn wait_for_peer(&mut self) {
-        self.wait("a connection", |it| {
-            online(it.state().node_state())
-                .is_some_and(|it| it.sync.peers.values().any(|it| it.online))
+        self.wait("a connection", |window| {
+            online(window.state().node_state())
+                .is_some_and(|synced| synced.sync.peers.values().any(|it| it.online))
         });
     }
 
@@ -568,7 +568,7 @@ fn click_events(pos: egui::Pos2) -> [Event; 3] {
 fn find_level<'a>(window: &'a Harness<'_, App>, level: usize) -> Option<Node<'a>> {
     let number = format!("{level} · ");
     enabled_controls(window, By::new())
-        .rfind(|it| it.accesskit_node().label().is_some_and(|it| it.starts_with(&number)))
+        .rfind(|control| control.accesskit_node().label().is_some_and(|it| it.starts_with(&number)))
 }
 
 /// Returns each text that is amber, or the first after an amber icon or in an amber or red box. Severities, with which
@@ -584,12 +584,12 @@ fn shown_warnings(window: &Harness<'_, App>) -> Vec<String> {
         } else if let Shape::Rect(it) = shape {
             is_marked |= [colors.warn.fill, colors.bad.fill].contains(&it.fill)
                 && window.ctx.content_rect().contains_rect(it.rect);
-        } else if let Shape::Text(it) = shape {
-            let inks = it.galley.job.sections.iter().map(|it| it.format.color);
-            is_marked |= inks.chain([it.fallback_color]).any(|it| it == colors.warn.ink);
-            let is_icon = it.galley.text().chars().count() <= 1;
+        } else if let Shape::Text(text_shape) = shape {
+            let inks = text_shape.galley.job.sections.iter().map(|it| it.format.color);
+            is_marked |= inks.chain([text_shape.fallback_color]).any(|it| it == colors.warn.ink);
+            let is_icon = text_shape.galley.text().chars().count() <= 1;
             if !is_icon && std::mem::take(&mut is_marked) {
-                texts.push(it.galley.text().to_owned());
+                texts.push(text_shape.galley.text().to_owned());
             }
         }
     }

@@ -79,8 +79,10 @@ fn gaps_neither_vanish_nor_appear_and_keep_the_numbers_of_the_file() {
     let mut rng = SeededRng::new(1);
     for framework in shipped_frameworks() {
         let mut questions = framework.questions();
-        questions.retain(|it| {
-            framework.scale_of(it).is_some_and(|it| it.levels().all(|it| it.value.is_some()))
+        questions.retain(|question| {
+            framework
+                .scale_of(question)
+                .is_some_and(|scale| scale.levels().all(|it| it.value.is_some()))
         });
         let content = table(questions.clone(), || (rng.below(11), rng.below(11)));
         let SourceNumbers { scores, targets, .. } = content.numbers.clone().unwrap();
@@ -92,14 +94,15 @@ fn gaps_neither_vanish_nor_appear_and_keep_the_numbers_of_the_file() {
             "{}",
             framework.pack().id
         );
-        for it in questions.iter().filter(|it| !it.essential || is_below(&it.id)) {
-            let gap = brief.gaps.iter().find(|gap| gap.question == it.id);
-            let expected = [&scores, &targets].map(|numbers| format!("{} of 10", numbers[&it.id]));
+        for question in questions.iter().filter(|it| !it.essential || is_below(&it.id)) {
+            let gap = brief.gaps.iter().find(|gap| gap.question == question.id);
+            let expected =
+                [&scores, &targets].map(|numbers| format!("{} of 10", numbers[&question.id]));
             assert_eq!(
                 gap.map(|it| [it.now.clone(), it.target.clone()]),
-                is_below(&it.id).then_some(expected),
+                is_below(&question.id).then_some(expected),
                 "{}",
-                it.id
+                question.id
             );
         }
         assert!(brief.findings.iter().all(|it| it.observation.is_empty()), "law 5");

@@ -70,8 +70,8 @@ fn taking_all_steps_reaches_the_next_tier(workspace: &Workspace, now: &Round) {
 }
 
 fn nothing_changed_so_nothing_is_reported(now: &Round, before: &Round) {
-    let entered = |it: &Ledger| {
-        let it = it.clone();
+    let entered = |ledger: &Ledger| {
+        let it = ledger.clone();
         (
             it.answers,
             it.decisions,
@@ -91,14 +91,14 @@ fn nothing_changed_so_nothing_is_reported(now: &Round, before: &Round) {
         return;
     }
     let scores =
-        |it: &Brief| it.scores.rows.iter().map(|it| it.values[0].clone()).collect::<Vec<_>>();
+        |brief: &Brief| brief.scores.rows.iter().map(|it| it.values[0].clone()).collect::<Vec<_>>();
     assert_eq!(scores(&now.brief), scores(&before.brief), "law 1");
     // A gap whose finding was fixed, accepted or deleted makes room for another, or fails again.
     let has_room = !now.ledger.closings.is_empty()
         || now.ledger.findings.values().any(|it| !it.state.is_open());
     assert!(has_room || now.ledger.proposals.is_empty(), "law 1: a new finding");
     let states =
-        |it: &Brief| it.findings.iter().map(|it| (it.number, it.state)).collect::<Vec<_>>();
+        |brief: &Brief| brief.findings.iter().map(|it| (it.number, it.state)).collect::<Vec<_>>();
     if states(&now.brief) == states(&before.brief) {
         assert_eq!(now.brief.strengths, before.brief.strengths, "law 1");
     }
@@ -286,22 +286,23 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
         now.brief.since.iter().filter_map(amount).sum()
     };
 
-    for it in &now.brief.change {
-        let (Statement::TierChange { trend, .. } | Statement::ScoreChange { trend, .. }) = it
+    for sentence in &now.brief.change {
+        let (Statement::TierChange { trend, .. } | Statement::ScoreChange { trend, .. }) = sentence
         else {
             continue;
         };
-        let is_like_with_like = if let Statement::ScoreChange { now: new, before: old, .. } = it {
-            let progress = printed(&Cause::is_progress);
-            let others = stated_causes(now).into_iter().filter(|it| !it.is_progress());
-            let amounts = others.map(|cause| printed(&|it| it == cause));
-            let rest: Exact = amounts.filter(|it| !it.is_negative()).sum();
-            // A rise must be the organisation's own for the most part.
-            let is_minor = progress > Exact::zero() && rest > progress;
-            !is_minor && progress.cmp(&Exact::zero()) == number(new).cmp(&number(old))
-        } else {
-            causes.of_tier.iter().all(|it| it.is_progress())
-        };
+        let is_like_with_like =
+            if let Statement::ScoreChange { now: new, before: old, .. } = sentence {
+                let progress = printed(&Cause::is_progress);
+                let others = stated_causes(now).into_iter().filter(|it| !it.is_progress());
+                let amounts = others.map(|cause| printed(&|it| it == cause));
+                let rest: Exact = amounts.filter(|it| !it.is_negative()).sum();
+                // A rise must be the organisation's own for the most part.
+                let is_minor = progress > Exact::zero() && rest > progress;
+                !is_minor && progress.cmp(&Exact::zero()) == number(new).cmp(&number(old))
+            } else {
+                causes.of_tier.iter().all(|it| it.is_progress())
+            };
         let is_true = match trend {
             Trend::Same => true,
             Trend::Risen => is_like_with_like && has_moved(Ordering::Greater),
@@ -311,12 +312,12 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
                     && (*source == EarlierSource::Import) == before.ledger.is_imported
             }
         };
-        assert!(is_true, "law 2: {it}");
-        let Statement::ScoreChange { now: new, before: old, .. } = it else { continue };
+        assert!(is_true, "law 2: {sentence}");
+        let Statement::ScoreChange { now: new, before: old, .. } = sentence else { continue };
         assert_eq!(
             printed(&|_| true),
             &number(new) - &number(old),
-            "law 2: {it} {:?}",
+            "law 2: {sentence} {:?}",
             now.brief.since
         );
     }
@@ -392,21 +393,24 @@ fn the_page_does_not_contradict_itself(now: &Round) {
 
 fn no_one_is_told_what_no_one_said(now: &Round) {
     let ledger = &now.ledger;
-    for it in now.brief.open_findings().filter(|it| !it.observation.is_empty()) {
-        let id = &it.questions[0];
-        if it.observed_by != ObservationSource::Framework {
-            assert!(ledger.seen[id].contains(&it.observation), "law 5: {it:?}");
+    for finding in now.brief.open_findings().filter(|it| !it.observation.is_empty()) {
+        let id = &finding.questions[0];
+        if finding.observed_by != ObservationSource::Framework {
+            assert!(ledger.seen[id].contains(&finding.observation), "law 5: {finding:?}");
             let latest = &ledger.latest_checks[id].value;
-            assert!(!ledger.has_failed_check(id) || it.observation == latest.seen, "law 3: {it:?}");
+            assert!(
+                !ledger.has_failed_check(id) || finding.observation == latest.seen,
+                "law 3: {finding:?}"
+            );
             let is_higher = |level: &usize| *level > ledger.position(id, &latest.level);
             assert!(
-                it.observed_by != ObservationSource::ContradictingCheck
+                finding.observed_by != ObservationSource::ContradictingCheck
                     || ledger.chosen(id).iter().any(is_higher),
-                "law 5: {it:?}"
+                "law 5: {finding:?}"
             );
             continue;
         }
-        assert!(!ledger.is_imported && !ledger.has_failed_check(id), "law 5: {it:?}");
+        assert!(!ledger.is_imported && !ledger.has_failed_check(id), "law 5: {finding:?}");
         // Without a rating, a finding keeps the words that it was opened with.
         let Some(level) = now.level(id) else { continue };
         // So it does if only the lead's judgement says that the gap is closed.
@@ -416,9 +420,9 @@ fn no_one_is_told_what_no_one_said(now: &Round) {
         let chosen = ledger.chosen(id);
         let is_within =
             chosen.iter().any(|it| *it <= level) && chosen.iter().any(|it| *it >= level);
-        assert!(chosen.is_empty() || is_within, "law 5: {it:?}");
+        assert!(chosen.is_empty() || is_within, "law 5: {finding:?}");
         let anchor = &ledger.framework.node(id).unwrap().anchors[&ledger.levels(id)[level].id];
-        assert_eq!(it.observation, ledger.framework.localized(anchor), "law 5");
+        assert_eq!(finding.observation, ledger.framework.localized(anchor), "law 5");
     }
     assert_eq!(
         matches!(now.brief.coverage.first(), Some(Statement::Imported { .. })),

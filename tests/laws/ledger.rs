@@ -301,9 +301,9 @@ impl Round {
     pub(crate) fn new(review: ReviewId, ledger: Ledger, brief: Brief) -> Self {
         let outcome = ledger.score();
         let rate = |node: &Node| {
-            let it = &outcome.questions[&node.id];
-            let option = &ledger.framework.scale_of(node)?.options[it.option?];
-            let QuestionValue::Value { value, .. } = &it.value else { return None };
+            let rated = &outcome.questions[&node.id];
+            let option = &ledger.framework.scale_of(node)?.options[rated.option?];
+            let QuestionValue::Value { value, .. } = &rated.value else { return None };
             Some((
                 node.id.clone(),
                 (ledger.levels(&node.id).iter().position(|it| it.id == option.id)?, value.clone()),

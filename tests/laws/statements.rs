@@ -51,16 +51,16 @@ pub(crate) fn kind_of(statement: &impl std::fmt::Debug) -> String {
 
 /// Checks every sentence of a review's brief, and returns their kinds.
 pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String> {
-    let it = &now.brief;
-    let lists = [&it.change, &it.coverage, &it.since, &it.firmness];
+    let brief = &now.brief;
+    let lists = [&brief.change, &brief.coverage, &brief.since, &brief.firmness];
     let mut kinds = BTreeSet::new();
     for statement in
-        lists.into_iter().flatten().chain([&it.headline, &it.basis]).chain(&it.reliance)
+        lists.into_iter().flatten().chain([&brief.headline, &brief.basis]).chain(&brief.reliance)
     {
         assert!(is_true(statement, now, before), "law 4: {statement} {statement:?}");
         kinds.insert(kind_of(statement));
     }
-    for moved in &it.moved {
+    for moved in &brief.moved {
         assert!(
             is_level_of(&moved.before, before.unwrap(), &moved.question)
                 && is_level_of(&moved.after, now, &moved.question),
@@ -72,13 +72,14 @@ pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String>
             "law 2: {moved:?}"
         );
     }
-    for row in &it.scores.rows {
-        let score =
-            |it: &Round| it.outcome.dimensions.iter().find(|it| it.id == row.id)?.score.clone();
+    for row in &brief.scores.rows {
+        let score = |round: &Round| {
+            round.outcome.dimensions.iter().find(|it| it.id == row.id)?.score.clone()
+        };
         assert_eq!(row.values[..2], [score(now), before.and_then(score)]);
     }
-    assert_eq!(it.trend.len(), now.ledger.round + 1);
-    assert!(before.is_none_or(|before| it.trend.starts_with(&before.brief.trend)));
+    assert_eq!(brief.trend.len(), now.ledger.round + 1);
+    assert!(before.is_none_or(|before| brief.trend.starts_with(&before.brief.trend)));
     kinds
 }
 
@@ -268,8 +269,8 @@ fn is_beside_limit(now: &Round, tier: &str, distance: &Exact) -> bool {
     let framework = &now.ledger.framework;
     let ladder = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root).unwrap();
     let rung = ladder.rungs.iter().find(|it| framework.localized(&it.name) == tier).unwrap();
-    rung.require.iter().any(|it| {
-        let Condition::Measure(it) = it else { return false };
+    rung.require.iter().any(|condition| {
+        let Condition::Measure(it) = condition else { return false };
         let Some(ConditionLimit::Number(limit)) = &it.min else { return false };
         (0..=1).any(|digits| now.score().unwrap().rounded_down(digits) == limit + distance)
     })

@@ -47,9 +47,9 @@ pub(crate) fn proposals_are_the_failures_and_the_worst_gaps(today: &Ledger, rate
         let question = &proposal.questions[0];
         let weak = weaknesses.iter().find(|it| it.question == *question);
         let weak = weak.unwrap_or_else(|| panic!("proposed without a reason: {proposal:?}"));
-        let was_turned_down = today.closings.get(question).is_some_and(|it| {
-            it.round >= then.round
-                && it.check.as_ref() == today.latest_checks.get(question).map(|it| &it.value)
+        let was_turned_down = today.closings.get(question).is_some_and(|closing| {
+            closing.round >= then.round
+                && closing.check.as_ref() == today.latest_checks.get(question).map(|it| &it.value)
         });
         assert!(!was_turned_down && count_unfixed(today, question) == 1, "law 10: {proposal:?}");
         if today.findings.contains_key(id) {

@@ -343,7 +343,7 @@ fn two_levels_are_visible_at_the_largest_text() {
     // The label of a level is “number · name · description”. Other radio buttons have no dots.
     let level_centers: Vec<f32> = window
         .query_all(By::new().predicate(|it| it.role() == Role::RadioButton))
-        .filter(|it| it.accesskit_node().label().is_some_and(|it| it.contains(" · ")))
+        .filter(|button| button.accesskit_node().label().is_some_and(|it| it.contains(" · ")))
         .map(|it| it.rect().center().y)
         .collect();
     let visible = level_centers.iter().filter(|it| **it <= footer).count();

@@ -171,8 +171,8 @@ fn a_colleague_joins_and_answers_through_a_folder_while_only_one_window_is_open(
     drop(window);
 
     let mut window = open_offline(&mara);
-    wait_until(&mut window, |it| {
-        let workspace = it.state().state().workspace(it.state().node_state()).unwrap();
+    wait_until(&mut window, |window| {
+        let workspace = window.state().state().workspace(window.state().node_state()).unwrap();
         let mut lanes = workspace.current_review().unwrap().lanes.values();
         lanes.any(|it| Some(it.member) != workspace.me && it.answers.len() == 1)
     });
@@ -202,7 +202,7 @@ fn a_request_in_the_folder_waits_for_an_owner_after_a_wrong_folder_was_refused()
     let status = |it: &Harness<'_, App>| {
         it.state().node_state().workspaces.values().next()?.sync.joining.clone()
     };
-    wait_until(&mut window, |it| status(it).is_some_and(|it| it.is_in_folder));
+    wait_until(&mut window, |window| status(window).is_some_and(|it| it.is_in_folder));
     let words = status(&window).unwrap().words.unwrap();
     drop(window);
 

@@ -70,8 +70,8 @@ fn not_applicable_without_a_reason_is_marked_as_unsaved_and_can_be_withdrawn() {
     send_in_one_frame(&mut window, [keys("no ships"), escape()].concat());
     assert_eq!(fake_node.requested(), NO_REQUESTS);
     let reason = "Why it does not apply (required)";
-    let has_focus = |it: &Harness<'_, App>| {
-        it.query_all_by_label(reason).any(|it| it.accesskit_node().is_focused())
+    let has_focus = |window: &Harness<'_, App>| {
+        window.query_all_by_label(reason).any(|it| it.accesskit_node().is_focused())
     };
     assert!(has_focus(&window));
     press(&mut window, "All questions");

@@ -35,12 +35,12 @@ fn guest_lane(window: &Harness<'_, App>) -> LaneView {
 
 fn with_others(secrecy: Secrecy) -> TestReview {
     let noted = Answer { note: "Not on every pier".to_owned(), ..level(2) };
-    let mut it = with_guest(secrecy);
-    it.review.sealed = false;
-    for lane in it.review.lanes.values_mut().filter(|it| it.access == LaneAccess::Sealed) {
+    let mut test = with_guest(secrecy);
+    test.review.sealed = false;
+    for lane in test.review.lanes.values_mut().filter(|it| it.access == LaneAccess::Sealed) {
         lane.access = LaneAccess::Readable;
     }
-    it.answer(2, FIRST, noted).answer(3, FIRST, level(3))
+    test.answer(2, FIRST, noted).answer(3, FIRST, level(3))
 }
 
 #[test]

@@ -248,8 +248,8 @@ fn an_invitation_is_also_a_file_and_is_shown_again() {
     let folder = tempfile::tempdir().unwrap();
     muster_window::files::save_into(&window.ctx, folder.path());
     press(&mut window, "Save as file: Tom");
-    super::wait_until(&mut window, |it| {
-        it.state().state().toasts.all().any(|it| it.headline.contains("invitation-tom."))
+    super::wait_until(&mut window, |window| {
+        window.state().state().toasts.all().any(|it| it.headline.contains("invitation-tom."))
     });
     press(&mut window, "Done");
     assert!(!shows(&window, LIST) && shows(&window, "Invited · valid until 28 November 2026"));

@@ -87,8 +87,8 @@ pub(super) fn create_empty_workspace(window: &mut Harness<'_, App>, organisation
     let [name, me, device] = [organisation, "Mara", "Laptop"].map(str::to_owned);
     let (call, _task) = Call::start(CreateWorkspace { name, me, device });
     window.state_mut().push_effect(Effect::Call(call));
-    let created = |it: &Harness<'_, App>| {
-        let mut all = it.state().node_state().workspaces.values();
+    let created = |window: &Harness<'_, App>| {
+        let mut all = window.state().node_state().workspaces.values();
         all.find(|it| it.workspace.name == organisation).map(|it| it.workspace.id)
     };
     wait_until(window, |it| created(it).is_some());
@@ -118,9 +118,9 @@ pub(super) fn open_review(window: &mut Harness<'_, App>, members: &[&str]) {
     let workspace = app.state().workspace(app.node_state()).unwrap().clone();
     let review = workspace.current_review().unwrap();
     let dimensions = workspace.framework_of(review).unwrap().dimensions();
-    for it in workspace.members.values().filter(|it| members.contains(&it.name.as_str())) {
+    for member in workspace.members.values().filter(|it| members.contains(&it.name.as_str())) {
         let add = dimensions.iter().map(|it| it.id.clone()).collect();
-        let assign = Edit::Assign { review: review.id, member: it.id, add, remove: Vec::new() };
+        let assign = Edit::Assign { review: review.id, member: member.id, add, remove: Vec::new() };
         window.state_mut().push_effect(commit_unchecked(assign));
     }
     go_to(window, Screen::Collect);
@@ -141,8 +141,8 @@ fn a_new_user_opens_a_review_answers_and_invites_a_respondent() {
     open_review(&mut window, &["Mara"]);
     press(&mut window, "Start answering");
     press_key(&mut window, egui::Key::Num3);
-    wait_until(&mut window, |it| {
-        let node_state = it.state().node_state();
+    wait_until(&mut window, |window| {
+        let node_state = window.state().node_state();
         let workspace = &node_state.workspaces.values().next().unwrap().workspace;
         let lanes = &workspace.current_review().unwrap().lanes;
         lanes.values().any(|it| !it.answers.is_empty())

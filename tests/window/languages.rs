@@ -243,8 +243,8 @@ fn no_page_in_german_shows_a_sentence_of_the_model_in_english() {
             window.run_steps(4);
             window.key_press(egui::Key::F4);
             window.run_steps(4);
-            for it in window.query_all(By::new().predicate(|_| true)) {
-                let text = it.accesskit_node().label().or_else(|| it.accesskit_node().value());
+            for node in window.query_all(By::new().predicate(|_| true)) {
+                let text = node.accesskit_node().label().or_else(|| node.accesskit_node().value());
                 let text = text.unwrap_or_default();
                 checked += 1;
                 let found = phrases.iter().find(|it| text.contains(**it));

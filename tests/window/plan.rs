@@ -437,8 +437,8 @@ fn a_completed_routine_is_undone_with_its_date_and_offered_as_a_test() {
     let answers = vec![(question.clone(), Some(level(4)))];
     window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
     window.state_mut().state_mut().go(Screen::Plan);
-    let answer = |it: &Harness<'_, App>| {
-        stored_review(it)
+    let answer = |window: &Harness<'_, App>| {
+        stored_review(window)
             .lanes
             .values()
             .find_map(|it| it.answers.get(&question)?.now.answer.clone())
@@ -648,8 +648,8 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
     let create =
         Edit::CreateAssessment { pack, title: "Security".to_owned(), scope: String::new() };
     window.state_mut().push_effect(commit_unchecked(create));
-    let first = |it: &Harness<'_, App>| {
-        let node_state = it.state().node_state();
+    let first = |window: &Harness<'_, App>| {
+        let node_state = window.state().node_state();
         node_state
             .workspaces
             .values()
@@ -667,8 +667,8 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
         assignments: Vec::new(),
     };
     window.state_mut().push_effect(commit_unchecked(open));
-    let review = |it: &Harness<'_, App>| {
-        let node_state = it.state().node_state();
+    let review = |window: &Harness<'_, App>| {
+        let node_state = window.state().node_state();
         node_state
             .workspaces
             .values()
@@ -712,8 +712,8 @@ fn a_suggested_fix_is_stored_with_its_first_edit_which_can_be_undone() {
     wait_until(&mut window, |it| stored_plan(it).actions.is_empty());
     assert!(stored_plan(&window).follow_ups.is_empty());
     window.state_mut().push_effect(Effect::Run(WindowCommand::Redo));
-    wait_until(&mut window, |it| {
-        stored_plan(it)
+    wait_until(&mut window, |window| {
+        stored_plan(window)
             .actions
             .values()
             .any(|it| it.title == stored.title && it.cost == stored.cost)
@@ -739,8 +739,8 @@ fn undo_right_after_an_edit_reverts_only_that_edit() {
     window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
     window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
     window.state_mut().push_effect(Effect::Run(WindowCommand::Redo));
-    let has_answer = |it: &Harness<'_, App>, expected: Answer| {
-        let review = stored_review(it);
+    let has_answer = |window: &Harness<'_, App>, expected: Answer| {
+        let review = stored_review(window);
         let mut answers = review.lanes.values().filter_map(|it| it.answers.get(&question));
         answers.any(|it| it.now.answer.as_deref() == Some(&expected))
     };
@@ -759,8 +759,8 @@ fn the_owner_is_next_after_the_title_of_a_new_action() {
     for (title, key) in [("Oil the gate", egui::Key::Tab), ("Lock it", egui::Key::Enter)] {
         edit_cell(&mut window, "Add an action to “", title, key);
         let owner = format!("Owner: {title}");
-        wait_until(&mut window, |it| {
-            it.query_by_label(&owner).is_some_and(|it| it.accesskit_node().is_focused())
+        wait_until(&mut window, |window| {
+            window.query_by_label(&owner).is_some_and(|it| it.accesskit_node().is_focused())
         });
     }
     assert_eq!(stored_plan(&window).actions.len(), 2);
@@ -777,16 +777,16 @@ fn typing_fills_the_focused_cell() {
             [("Owner", owner, "Marit Bos"), ("Due", "15 June 2099", "15 Jun")]
         {
             let name = format!("{field}: {title}");
-            wait_until(&mut window, |it| {
-                it.query_by_label(&name).is_some_and(|it| it.accesskit_node().is_focused())
+            wait_until(&mut window, |window| {
+                window.query_by_label(&name).is_some_and(|it| it.accesskit_node().is_focused())
             });
             for letter in typed.chars() {
                 window.event(egui::Event::Text(letter.to_string()));
                 window.step();
             }
             press_key(&mut window, egui::Key::Tab);
-            wait_until(&mut window, |it| {
-                let cell = it.query_by_role_and_label(Role::Button, &name);
+            wait_until(&mut window, |window| {
+                let cell = window.query_by_role_and_label(Role::Button, &name);
                 cell.and_then(|it| it.value()).is_some_and(|it| it.starts_with(shown))
             });
         }
@@ -802,8 +802,9 @@ fn an_owner_typed_before_the_new_row_appears_is_kept() {
     window.event(egui::Event::Text("Lock it".to_owned()));
     window.key_down(egui::Key::Tab);
     window.event(egui::Event::Text("Marit".to_owned()));
-    wait_until(&mut window, |it| {
-        it.query_by_label("Owner: Lock it")
+    wait_until(&mut window, |window| {
+        window
+            .query_by_label("Owner: Lock it")
             .and_then(|it| it.value())
             .is_some_and(|it| it == "Marit")
     });

@@ -112,8 +112,8 @@ impl Team {
         wait_for(&mut window, "Sign now");
         type_into(&mut window, "Signature note", note);
         press(&mut window, "Sign now");
-        wait_until(&mut window, |it| {
-            let workspace = workspace(it);
+        wait_until(&mut window, |window| {
+            let workspace = workspace(window);
             workspace.sign_offs.values().flat_map(|it| &it.signatures).any(|it| it.note == note)
         });
     }
@@ -208,7 +208,9 @@ fn plan_action(team: &Team) {
     press_key(&mut window, Key::N);
     type_into(&mut window, "What to do", "Ask the night shift");
     press_key(&mut window, Key::Enter);
-    wait_until(&mut window, |it| workspace(it).plans.values().any(|it| it.actions.len() == 1));
+    wait_until(&mut window, |window| {
+        workspace(window).plans.values().any(|it| it.actions.len() == 1)
+    });
 }
 
 fn request_signatures(team: &Team) {
@@ -216,8 +218,8 @@ fn request_signatures(team: &Team) {
     go_to(&mut window, Screen::Result);
     press(&mut window, "Finish review");
     press(&mut window, "Sign and finish");
-    wait_until(&mut window, |it| {
-        workspace(it).reviews.values().all(|it| it.state == ReviewState::Closed)
+    wait_until(&mut window, |window| {
+        workspace(window).reviews.values().all(|it| it.state == ReviewState::Closed)
     });
     super::show_detail(&mut window, "Signatures");
     for (requested, name) in ["Mara", "Jonas"].iter().enumerate() {
@@ -226,9 +228,11 @@ fn request_signatures(team: &Team) {
             press_anywhere(&mut window, "Ask someone to sign");
         }
         press_anywhere(&mut window, &button);
-        wait_until(&mut window, |it| {
-            let asked =
-                workspace(it).sign_offs.get(&current_review(it).id).map(|it| it.asked.len());
+        wait_until(&mut window, |window| {
+            let asked = workspace(window)
+                .sign_offs
+                .get(&current_review(window).id)
+                .map(|it| it.asked.len());
             asked == Some(requested + 1)
         });
     }
@@ -276,8 +280,8 @@ fn confirm_answers(team: &Team) {
 fn check_stored_result(team: &Team, first_reports: &Path, second_reports: &Path) {
     let all = MEMBERS.map(|it| stored_workspaces(&team.dir(it)).pop().unwrap());
     for index in 0..2 {
-        let fingerprint = |it: &Workspace| {
-            let mut reviews: Vec<_> = it.reviews.values().collect();
+        let fingerprint = |workspace: &Workspace| {
+            let mut reviews: Vec<_> = workspace.reviews.values().collect();
             reviews.sort_by_key(|it| it.ordinal);
             reviews[index].fingerprint.clone()
         };
@@ -294,7 +298,7 @@ fn check_stored_result(team: &Team, first_reports: &Path, second_reports: &Path)
     assert_eq!(agreement.decision, Decision::Majority);
     assert_eq!(agreement.dissent, [(jonas, "Nobody asked the night shift".to_owned())]);
     let read_report = |folder: &Path, extension: &str| {
-        let is_wanted = |it: &Path| it.extension().is_some_and(|it| it == extension);
+        let is_wanted = |path: &Path| path.extension().is_some_and(|it| it == extension);
         let mut paths = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
         fs::read(paths.find(|it| is_wanted(it)).unwrap()).unwrap()
     };

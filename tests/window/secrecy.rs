@@ -23,20 +23,24 @@ const QUESTION: &str = "leadership.ownership";
 /// Returns two states of a facilitator who has all keys and is still answering. Only the others' answers differ.
 fn twins() -> [NodeState; 2] {
     [(1, "quince"), (5, "walnut")].map(|(chosen, note)| {
-        let mut it = TestReview::begin(Secrecy::Blind, ReviewState::Open)
+        let mut test = TestReview::begin(Secrecy::Blind, ReviewState::Open)
             .target("staffing", 4, &[])
             .answer(MARA, QUESTION, level(1));
         for question in [QUESTION, "staffing.capacity"] {
             for person in [JONAS, LI_NA] {
-                it = it.answer(person, question, Answer { note: note.to_owned(), ..level(chosen) });
+                test = test.answer(
+                    person,
+                    question,
+                    Answer { note: note.to_owned(), ..level(chosen) },
+                );
             }
         }
-        for lane in it.review.lanes.values_mut().filter(|it| it.access == LaneAccess::Sealed) {
+        for lane in test.review.lanes.values_mut().filter(|it| it.access == LaneAccess::Sealed) {
             lane.access = LaneAccess::Readable;
         }
-        it.review.sealed = false;
-        note.clone_into(&mut it.review.inputs_hash);
-        it.node_state()
+        test.review.sealed = false;
+        note.clone_into(&mut test.review.inputs_hash);
+        test.node_state()
     })
 }
 

@@ -163,8 +163,10 @@ fn the_tick_of_an_owner_is_a_report_that_can_be_undone() {
     press_anywhere(&mut mara, "Owner: ");
     edit_cell(&mut mara, "Someone else", "Jonas", Key::Enter);
     jonas.state_mut().state_mut().go(Screen::Plan);
-    wait_until(&mut jonas, |it| {
-        it.query_by_label_contains("Done: ").is_some_and(|it| !it.accesskit_node().is_disabled())
+    wait_until(&mut jonas, |window| {
+        window
+            .query_by_label_contains("Done: ")
+            .is_some_and(|it| !it.accesskit_node().is_disabled())
     });
     press_anywhere(&mut jonas, "Done: ");
     wait_until(&mut mara, |it| shows(it, "Reported done"));

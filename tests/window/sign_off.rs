@@ -43,7 +43,9 @@ fn open_answered_review(folder: &tempfile::TempDir) -> Harness<'static, App> {
     let title = "Programme".to_owned();
     let scope = String::new();
     window.state_mut().push_effect(commit_unchecked(Edit::CreateAssessment { pack, title, scope }));
-    wait_until(&mut window, |it| workspace(it).is_some_and(|it| !it.assessments.is_empty()));
+    wait_until(&mut window, |window| {
+        workspace(window).is_some_and(|it| !it.assessments.is_empty())
+    });
     let assessment = *workspace(&window).unwrap().assessments.keys().next().unwrap();
     window.state_mut().push_effect(commit_unchecked(Edit::OpenReview {
         assessment,
@@ -65,8 +67,8 @@ fn answer(window: &mut Harness<'_, App>, level: &str) {
     let question = "leadership.ownership".parse().unwrap();
     let answers = vec![(question, Some(new_answer.clone()))];
     window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
-    wait_until(window, |it| {
-        let lanes = self::review(it).unwrap().lanes.values();
+    wait_until(window, |window| {
+        let lanes = self::review(window).unwrap().lanes.values();
         lanes
             .flat_map(|it| it.answers.values())
             .any(|it| it.now.answer.as_deref() == Some(&new_answer))

@@ -189,7 +189,7 @@ fn review(window: &Harness<'_, App>) -> Option<Arc<Review>> {
 
 /// Waits until the stored settings fulfil `condition`.
 fn wait_until_stored(window: &mut Harness<'_, App>, condition: impl Fn(&ReviewSettings) -> bool) {
-    if happens(window, |it| review(it).is_some_and(|it| condition(&it.settings))) {
+    if happens(window, |window| review(window).is_some_and(|it| condition(&it.settings))) {
         return;
     }
     let toasts = &window.state().state().toasts;
@@ -209,8 +209,13 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
         scope: String::new(),
     };
     window.state_mut().push_effect(commit_unchecked(create));
-    wait_until(&mut window, |it| {
-        it.state().node_state().workspaces.values().any(|it| !it.workspace.assessments.is_empty())
+    wait_until(&mut window, |window| {
+        window
+            .state()
+            .node_state()
+            .workspaces
+            .values()
+            .any(|it| !it.workspace.assessments.is_empty())
     });
     let workspace = window.state().node_state().workspaces.values().next().unwrap().clone();
     let assessment = *workspace.workspace.assessments.keys().next().unwrap();
@@ -233,7 +238,9 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
     wait_until_stored(&mut window, |it| it.baselines().len() == 1);
     type_into(&mut window, "Days lost", "2.5");
     press_anywhere(&mut window, "Save Days lost");
-    wait_until_stored(&mut window, |it| it.facts().values().any(|it| it.to_string() == "2.5"));
+    wait_until_stored(&mut window, |settings| {
+        settings.facts().values().any(|it| it.to_string() == "2.5")
+    });
     // Numbers of targets, baselines and facts after each undo.
     for expected in [(1, 1, 0), (1, 0, 0), (0, 0, 0)] {
         window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));

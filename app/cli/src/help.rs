@@ -169,8 +169,8 @@ fn guess(muster: &Command, group: &str, words: &[&str]) -> Option<String> {
     let listed = guesses.filter(|(name, _)| is_typed(name)).max_by_key(|(name, _)| name.len());
     let verb = VERBS.iter().find(|&&(alias, _)| alias == word).map_or(word, |&(_, meant)| meant);
     let all = command_paths(muster);
-    let is_near = |it: &&String| {
-        it.strip_prefix(group).is_some_and(|it| strsim::osa_distance(it, verb) <= verb.len() / 4)
+    let is_near = |path: &&String| {
+        path.strip_prefix(group).is_some_and(|it| strsim::osa_distance(it, verb) <= verb.len() / 4)
     };
     let similar = all
         .iter()

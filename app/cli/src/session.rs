@@ -296,9 +296,10 @@ impl CliSession {
 
     /// Returns messages about repairs that were made when the data directory was opened.
     pub(super) fn repair_notices(&self) -> Vec<String> {
-        let sentence = |it: &Arc<SyncedWorkspace>| {
-            let name = Some(it.workspace.name.as_str()).filter(|it| !it.is_empty());
-            it.sync
+        let sentence = |synced: &Arc<SyncedWorkspace>| {
+            let name = Some(synced.workspace.name.as_str()).filter(|it| !it.is_empty());
+            synced
+                .sync
                 .repair_notice
                 .as_ref()
                 .map(|it| format!("{}: {it}", name.unwrap_or("An organisation")))

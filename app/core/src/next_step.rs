@@ -469,7 +469,9 @@ impl Site<'_> {
         review.due.is_some()
             && is_first
             && !review.is_short_form()
-            && people.iter().all(|it| it.is_me || it.member.is_some_and(|it| review.is_source(it)))
+            && people
+                .iter()
+                .all(|person| person.is_me || person.member.is_some_and(|it| review.is_source(it)))
             && review.respondents().is_empty()
             && self.may(Permission::AddGuest)
     }

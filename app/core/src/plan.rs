@@ -202,8 +202,8 @@ impl PlanView {
         let others =
             others.into_iter().map(|it| PlanAction::new(workspace, list.newest, it, today));
         // Work without a closing day counts as earlier, because nobody said that it is recent.
-        let (earlier_actions, other_actions) = others.partition(|it| {
-            it.status.is_closed() && it.status.closed_on() < before.map(|it| it.as_of)
+        let (earlier_actions, other_actions) = others.partition(|action| {
+            action.status.is_closed() && action.status.closed_on() < before.map(|it| it.as_of)
         });
         let since = before.filter(|it| !it.is_imported()).or(rated);
         Self {
@@ -316,8 +316,10 @@ impl PlanView {
 
     /// Returns the intent that sets `entries` of the action `id`. A suggestion becomes an action with that.
     pub fn change_action(&self, id: ActionId, mut entries: Vec<ActionEntry>) -> ChangeActions {
-        if let Some(row) =
-            self.findings.iter().find(|it| it.suggestion.as_ref().is_some_and(|it| it.id == id))
+        if let Some(row) = self
+            .findings
+            .iter()
+            .find(|finding| finding.suggestion.as_ref().is_some_and(|it| it.id == id))
         {
             entries = row.complete_entries(entries);
         }

@@ -171,7 +171,7 @@ pub(super) fn table_rows(actions: &[ExportedAction]) -> Vec<Vec<String>> {
 
 fn table_row(exported: &ExportedAction) -> Vec<String> {
     let action = &exported.action;
-    let day = |it: Option<Date>| it.map(|it| it.to_string()).unwrap_or_default();
+    let day = |date: Option<Date>| date.map(|it| it.to_string()).unwrap_or_default();
     let (origin, origin_of) = match &action.origin {
         None => ("", String::new()),
         Some(action::ActionOrigin::Gap(node)) => ("gap", node.to_string()),

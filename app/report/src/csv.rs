@@ -54,12 +54,12 @@ fn answer_row(
     cells
 }
 
-fn to_answer(it: &StatedAnswer) -> Answer {
+fn to_answer(stated: &StatedAnswer) -> Answer {
     Answer {
-        value: it.value.clone(),
-        note: it.note.clone(),
-        basis: it.basis,
-        evidence: it.evidence.iter().map(|it| it.as_str().into()).collect(),
+        value: stated.value.clone(),
+        note: stated.note.clone(),
+        basis: stated.basis,
+        evidence: stated.evidence.iter().map(|it| it.as_str().into()).collect(),
         recording: None,
     }
 }
@@ -67,7 +67,7 @@ fn to_answer(it: &StatedAnswer) -> Answer {
 /// Returns remarks about an answer: the member who recorded it for a guest, a marked device, changes after the reveal, and
 /// different answers of the same person's other devices.
 fn describe_remarks(answer: &RespondentAnswer) -> String {
-    let describe = |it: Option<&StatedAnswer>| match it {
+    let describe = |stated: Option<&StatedAnswer>| match stated {
         Some(it) if it.note.is_empty() => it.text.clone(),
         Some(it) => format!("{}: {}", it.text, it.note),
         None => tr!("labels-taken-back").to_owned(),

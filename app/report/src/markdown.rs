@@ -114,8 +114,8 @@ fn write_section(out: &mut String, it: &DocumentSection) {
     }
 }
 
-fn write_block(out: &mut String, it: &Block) {
-    match it {
+fn write_block(out: &mut String, block: &Block) {
+    match block {
         Block::Heading(text) => write_line(out, &format!("\n### {}", escape_markdown(text))),
         Block::Text(text) => write_line(out, &format!("\n{}", escape_markdown(text))),
         Block::Note(text) => write_line(out, &format!("\n> {}", escape_markdown(text))),

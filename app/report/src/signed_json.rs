@@ -206,8 +206,8 @@ fn checked_record(body: &Value, sign_off: Vec<CheckedApproval>) -> CheckedRecord
 fn device_owner(body: &Value, device: DeviceId) -> String {
     let id = device.to_string();
     let people = body.get("people").and_then(Value::as_array).into_iter().flatten();
-    let owns_device = |it: &&Value| {
-        let devices = it.get("devices").and_then(Value::as_array).into_iter().flatten();
+    let owns_device = |person: &&Value| {
+        let devices = person.get("devices").and_then(Value::as_array).into_iter().flatten();
         let mut ids = devices.filter_map(|it| it.get("id").and_then(Value::as_str));
         ids.any(|it| it == id)
     };

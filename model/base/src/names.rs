@@ -24,8 +24,8 @@ pub fn is_reserved_name(name: &str) -> bool {
 /// difference.
 pub fn is_same_name(one: &str, other: &str) -> bool {
     // An import compares each name with all others. Most differ at one end, which takes no allocation to see.
-    let ends = |it: &str| {
-        [it.bytes().next(), it.bytes().next_back()].map(|it| it.filter(u8::is_ascii_graphic))
+    let ends = |name: &str| {
+        [name.bytes().next(), name.bytes().next_back()].map(|it| it.filter(u8::is_ascii_graphic))
     };
     let mut pairs = ends(one).into_iter().zip(ends(other)).filter_map(|(a, b)| a.zip(b));
     pairs.all(|(a, b)| a.eq_ignore_ascii_case(&b)) && lowercase_words(one) == lowercase_words(other)

@@ -368,10 +368,10 @@ impl Package<'_> {
 
     /// Fails if `part` would make PowerPoint load a file or run a program when a report is opened.
     fn refuse_external_content(&self, part: &str) -> Result<(), SlideTemplateError> {
-        let is_harmless = |it: &XmlElement| {
-            let kind = it.relationship_kind();
-            let target = it.attribute("Target");
-            if !it.is_external() {
+        let is_harmless = |element: &XmlElement| {
+            let kind = element.relationship_kind();
+            let target = element.attribute("Target");
+            if !element.is_external() {
                 return !matches!(kind, "vbaProject" | "control");
             }
             // PowerPoint writes `NULL` for a link that is broken.

@@ -62,9 +62,9 @@ fn describe_import(found: &Result<ImportedFramework, ImportError>) -> String {
     for it in &pack.measures {
         writeln!(out, "measure {} {:?}", it.id, it.op).unwrap();
     }
-    for it in &pack.ladders {
-        let rungs: Vec<&str> = it.rungs.iter().map(|it| it.id.as_str()).collect();
-        writeln!(out, "ladder {}: {}", it.id, rungs.join(" ")).unwrap();
+    for ladder in &pack.ladders {
+        let rungs: Vec<&str> = ladder.rungs.iter().map(|it| it.id.as_str()).collect();
+        writeln!(out, "ladder {}: {}", ladder.id, rungs.join(" ")).unwrap();
     }
     for it in &found.skipped {
         writeln!(out, "note {it}").unwrap();

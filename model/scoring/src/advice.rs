@@ -205,16 +205,16 @@ pub fn rank_questions<'a>(
         while let Some(question) = to_visit.pop() {
             to_visit.extend(question.children.iter().rev());
             let target = inputs.targets.get(&question.id);
-            let Some(mut it) = standing(framework, outcome, question, dimension, target) else {
+            let Some(mut entry) = standing(framework, outcome, question, dimension, target) else {
                 continue;
             };
             // An imported score may meet its target between two levels.
             let [score, target] = [&inputs.imported, &inputs.imported_targets]
                 .map(|it| it.questions.get(&question.id));
             if target.is_some() && score >= target {
-                it.target = it.target.min(Some(it.reached));
+                entry.target = entry.target.min(Some(entry.reached));
             }
-            all.push(it);
+            all.push(entry);
         }
     }
     all.sort_by_cached_key(QuestionStanding::rank);

@@ -230,7 +230,7 @@ impl AnswerState {
     }
 
     fn differs_in(&self, part: fn(&AnswerVersion) -> Option<&Arc<Answer>>) -> bool {
-        self.conflicting_values.iter().any(|it| match (part(it), part(&self.now)) {
+        self.conflicting_values.iter().any(|version| match (part(version), part(&self.now)) {
             (Some(it), Some(current)) => !it.is_same_answer(current),
             (it, current) => it.is_some() != current.is_some(),
         })

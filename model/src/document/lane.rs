@@ -139,11 +139,11 @@ impl Lane<'_> {
         let mut answers = Vec::new();
         // A lane has few distinct levels. Each is parsed once, and shared.
         let mut parsed = BTreeMap::new();
-        let mut read = |mut it: AuthoredValue<String>| {
+        let mut read = |mut stored: AuthoredValue<String>| {
             let answer = parsed
-                .entry(std::mem::take(&mut it.value))
+                .entry(std::mem::take(&mut stored.value))
                 .or_insert_with_key(|it| read_answer(it).map(Arc::new));
-            to_version(&it, answer.clone())
+            to_version(&stored, answer.clone())
         };
         for (key, values) in self.0.entries("", at, |_| true) {
             let mut values = self.drop_replaced(&key, values).into_iter().map(&mut read);
@@ -190,12 +190,12 @@ impl Lane<'_> {
 }
 
 fn store_answer(answer: Option<&Answer>) -> String {
-    let stored = answer.map(|it| StoredAnswer {
-        value: it.value.clone(),
-        note: it.note.clone(),
-        basis: it.basis,
-        evidence: it.evidence.iter().map(|it| it.stored_text().to_owned()).collect(),
-        recording: it.recording,
+    let stored = answer.map(|answer| StoredAnswer {
+        value: answer.value.clone(),
+        note: answer.note.clone(),
+        basis: answer.basis,
+        evidence: answer.evidence.iter().map(|it| it.stored_text().to_owned()).collect(),
+        recording: answer.recording,
     });
     to_json(&stored)
 }

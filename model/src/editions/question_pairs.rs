@@ -258,16 +258,18 @@ impl<'a> QuestionMatcher<'a> {
     fn pairs_with_same_id(&self) -> Vec<CandidatePair> {
         let mut ids: BTreeMap<&str, usize> = BTreeMap::new();
         let mut references: BTreeMap<String, usize> = BTreeMap::new();
-        for (index, it) in self.new.iter().enumerate() {
-            ids.insert(it.node.id.as_str(), index);
-            references.extend(reference_of(it.node).map(|it| (it, index)));
+        for (index, question) in self.new.iter().enumerate() {
+            ids.insert(question.node.id.as_str(), index);
+            references.extend(reference_of(question.node).map(|it| (it, index)));
         }
         let mut pairs = Vec::new();
-        for (old, it) in self.old.iter().enumerate() {
-            if let Some(new) = ids.get(it.node.id.as_str()).copied() {
+        for (old, question) in self.old.iter().enumerate() {
+            if let Some(new) = ids.get(question.node.id.as_str()).copied() {
                 pairs.push(CandidatePair { old, new, by: MatchedBy::Id });
             }
-            if let Some(new) = reference_of(it.node).and_then(|it| references.get(&it).copied()) {
+            if let Some(new) =
+                reference_of(question.node).and_then(|it| references.get(&it).copied())
+            {
                 pairs.push(CandidatePair { old, new, by: MatchedBy::Reference });
             }
         }

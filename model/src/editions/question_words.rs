@@ -43,7 +43,7 @@ impl QuestionWords {
         let text = text.trim();
         let rest = names.iter().filter(|it| !it.is_empty()).find_map(|it| text.strip_prefix(*it));
         // “A1 Is there a list?”, but not “Access is reviewed” for a question called A.
-        let rest = rest.filter(|it| it.starts_with(|it: char| !it.is_alphanumeric()));
+        let rest = rest.filter(|rest| rest.starts_with(|it: char| !it.is_alphanumeric()));
         let words = split_words(rest.unwrap_or(text));
         let guidance_words = split_words(guidance);
         let stems = word_stems(&words);

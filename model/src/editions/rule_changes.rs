@@ -23,8 +23,9 @@ pub enum RulePart {
 pub fn changed_rules(before: &Framework, after: &Framework) -> Vec<RulePart> {
     let old = before.pack();
     let new = after.pack();
-    let weights = |it: &Framework| {
-        let each = it.nodes().into_iter().map(|it| (it.id.clone(), (it.weight.clone(), it.level)));
+    let weights = |framework: &Framework| {
+        let each =
+            framework.nodes().into_iter().map(|it| (it.id.clone(), (it.weight.clone(), it.level)));
         each.collect::<BTreeMap<_, _>>()
     };
     let old_weights = weights(before);

@@ -112,9 +112,10 @@ fn inputs(script: &str) -> ScoringInputs {
 #[test]
 fn questions_of_two_versions_are_matched() {
     let mut out = String::new();
-    for it in match_questions(&framework(PACK), &framework(&later_pack())) {
+    for pair in match_questions(&framework(PACK), &framework(&later_pack())) {
         let names = |it: &[NodeId]| it.iter().map(Name::as_str).collect::<Vec<_>>().join("+");
-        writeln!(out, "{:?}: {} → {}", it.change, names(&it.before), names(&it.after)).unwrap();
+        writeln!(out, "{:?}: {} → {}", pair.change, names(&pair.before), names(&pair.after))
+            .unwrap();
     }
     expect![[r"
         Reworded: a1 → a1
@@ -142,22 +143,22 @@ fn a_migration_lists_migrated_and_skipped_answers() {
     given.assigned = Arc::new([name("b2")].into());
     let found = migrate_answers(&framework(PACK), &framework(&later_pack()), &given);
     let mut out = String::new();
-    for it in &found.rows {
+    for row in &found.rows {
         let names = |it: &[NodeId]| it.iter().map(Name::as_str).collect::<Vec<_>>().join("+");
         writeln!(
             out,
             "{:?} {}→{}: {} of {}",
-            it.found.change,
-            names(&it.found.before),
-            names(&it.found.after),
-            it.taken_over,
-            it.answers
+            row.found.change,
+            names(&row.found.before),
+            names(&row.found.after),
+            row.taken_over,
+            row.answers
         )
         .unwrap();
     }
-    for it in &found.skipped_answers {
-        let who = it.member.map_or("the group".to_owned(), |it| it.short());
-        writeln!(out, "{} of {who}: {:?}", it.question, it.why).unwrap();
+    for skipped in &found.skipped_answers {
+        let who = skipped.member.map_or("the group".to_owned(), |it| it.short());
+        writeln!(out, "{} of {who}: {:?}", skipped.question, skipped.why).unwrap();
     }
     for (question, answers) in &found.inputs.answers {
         writeln!(out, "{question}: {} voices", answers.len()).unwrap();

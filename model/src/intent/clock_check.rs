@@ -56,8 +56,8 @@ impl Workspace {
         }
         // A yearly review follows a longer pause.
         let next = self.current_review().and_then(|it| self.next_review(it, now.date()));
-        let is_expected = |it: &ClockDoubt| {
-            it.recorded < it.today && next.is_some_and(|it| it.days >= -MAX_DELAY)
+        let is_expected = |doubt: &ClockDoubt| {
+            doubt.recorded < doubt.today && next.is_some_and(|it| it.days >= -MAX_DELAY)
         };
         compare_days(now.date(), self.events.last()?.at.date()).filter(|it| !is_expected(it))
     }

@@ -112,17 +112,17 @@ mod tests {
 
     #[test]
     fn making_or_unmaking_an_owner_needs_consent() {
-        let it = TestWorkspace::new(Role::Owner).with_member("Jonas", Role::Owner);
-        let mut it = it.with_member("Li", Role::Observer);
+        let two = TestWorkspace::new(Role::Owner).with_member("Jonas", Role::Owner);
+        let mut test = two.with_member("Li", Role::Observer);
         let cautions = |it: &TestWorkspace, position, role| {
             it.prepare(&SetRole { member: member(position), role }).unwrap().cautions().to_vec()
         };
-        assert_eq!(cautions(&it, 2, Role::Facilitator), []);
-        assert_eq!(cautions(&it, 2, Role::Owner), [Caution::NewOwner(member(2))]);
-        assert_eq!(cautions(&it, 1, Role::Observer), [Caution::NewRecoveryCode]);
-        assert_eq!(cautions(&it, 0, Role::Observer), [Caution::StepDown]);
-        it.0.me = Some(member(1));
-        assert_eq!(cautions(&it, 0, Role::Observer), [Caution::NewRecoveryCode]);
+        assert_eq!(cautions(&test, 2, Role::Facilitator), []);
+        assert_eq!(cautions(&test, 2, Role::Owner), [Caution::NewOwner(member(2))]);
+        assert_eq!(cautions(&test, 1, Role::Observer), [Caution::NewRecoveryCode]);
+        assert_eq!(cautions(&test, 0, Role::Observer), [Caution::StepDown]);
+        test.0.me = Some(member(1));
+        assert_eq!(cautions(&test, 0, Role::Observer), [Caution::NewRecoveryCode]);
     }
 
     #[test]
@@ -136,8 +136,8 @@ mod tests {
 
     #[test]
     fn a_facilitator_removes_only_guests() {
-        let it = TestWorkspace::new(Role::Facilitator).with_member("Jonas", Role::Owner);
-        let mut it = it.with_member("Li", Role::Respondent);
+        let two = TestWorkspace::new(Role::Facilitator).with_member("Jonas", Role::Owner);
+        let mut it = two.with_member("Li", Role::Respondent);
         let remove = RemoveMember::KeepAnswers(member(2));
         assert_eq!(it.prepare(&remove), Err(Refusal::RoleTooLow(remove.permission())));
         it.0.members.get_mut(&member(2)).unwrap().guest = true;

@@ -47,9 +47,9 @@ impl ChangeActions {
     ) -> Result<(), Refusal> {
         let ActionEntry::Finding(Some(link)) = entry else { return Ok(()) };
 
-        let is_same = |it: &Action| {
-            let title = it.current_entry(ActionField::Title);
-            it.finding.as_ref().is_some_and(|it| it.id == link.id)
+        let is_same = |action: &Action| {
+            let title = action.current_entry(ActionField::Title);
+            action.finding.as_ref().is_some_and(|it| it.id == link.id)
                 && self.entries.iter().any(|(of, entry)| *of == id && trimmed(entry) == title)
         };
         let mut actions =

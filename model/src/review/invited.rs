@@ -47,9 +47,9 @@ impl Workspace {
             if review.state == ReviewState::Open
                 && self.awaits_newcomer(invite)
                 && waiting.peek().is_none()
-                && !self.requests.values().any(|it| {
-                    is_same_name(&it.name, &invite.name)
-                        && self.invites.get(&it.invite).is_some_and(|it| it.repeats(invite))
+                && !self.requests.values().any(|request| {
+                    is_same_name(&request.name, &invite.name)
+                        && self.invites.get(&request.invite).is_some_and(|it| it.repeats(invite))
                 })
             {
                 names.push(invite.name.clone());

@@ -281,15 +281,15 @@ mod tests {
 
     #[test]
     fn guests_carry_over_but_observers_do_not() {
-        let mut it = TestWorkspace::new(Role::Owner)
+        let mut test = TestWorkspace::new(Role::Owner)
             .with_member("Gus", Role::Respondent)
             .with_member("Olga", Role::Observer)
             .with_review(Secrecy::Blind, ReviewState::Closed);
-        it.0.members.get_mut(&member(1)).unwrap().guest = true;
+        test.0.members.get_mut(&member(1)).unwrap().guest = true;
         let staffing = BTreeSet::from(["staffing".parse().unwrap()]);
-        Arc::make_mut(it.0.reviews.get_mut(&REVIEW).unwrap()).assignments =
+        Arc::make_mut(test.0.reviews.get_mut(&REVIEW).unwrap()).assignments =
             (0..3).map(|it| (member(it), staffing.clone())).collect();
-        let open = OpenReview::suggested(&it.0, ReviewedAssessment::Existing(ASSESSMENT));
+        let open = OpenReview::suggested(&test.0, ReviewedAssessment::Existing(ASSESSMENT));
         let assigned: BTreeSet<MemberId> = open.assignments.iter().map(|it| it.0).collect();
         assert_eq!(assigned, [member(0), member(1)].into());
     }

@@ -79,8 +79,8 @@ mod tests {
     #[test]
     fn removing_a_review_that_has_ended_takes_an_owner_but_no_confirmation() {
         let cautions = |role, state| {
-            let it = TestWorkspace::new(role).with_review(Secrecy::Blind, state);
-            it.prepare(&RemoveReview { review: REVIEW }).map(|it| it.cautions().to_vec())
+            let test = TestWorkspace::new(role).with_review(Secrecy::Blind, state);
+            test.prepare(&RemoveReview { review: REVIEW }).map(|it| it.cautions().to_vec())
         };
         assert_eq!(cautions(Role::Facilitator, ReviewState::Open), Ok(Vec::new()));
         let refused = Err(Refusal::EndedReviewNeedsOwner);

@@ -71,15 +71,15 @@ mod tests {
 
     #[test]
     fn a_respondent_renames_only_themselves() {
-        let it = TestWorkspace::new(Role::Respondent).with_member("Jonas", Role::Owner);
+        let test = TestWorkspace::new(Role::Respondent).with_member("Jonas", Role::Owner);
         let [me, other] = [0, 1].map(|it| RenameTarget::Member(member(it)));
         let renamed = Edit::Rename { of: me, to: "Mara O.".to_owned() };
-        assert_eq!(it.prepare(&rename(me, " Mara O. ")).unwrap().edits(), [renamed]);
-        assert!(it.prepare(&rename(me, "Mara ")).unwrap().is_empty());
-        assert!(matches!(it.prepare(&rename(me, "jonas")), Err(Refusal::NameTaken { .. })));
+        assert_eq!(test.prepare(&rename(me, " Mara O. ")).unwrap().edits(), [renamed]);
+        assert!(test.prepare(&rename(me, "Mara ")).unwrap().is_empty());
+        assert!(matches!(test.prepare(&rename(me, "jonas")), Err(Refusal::NameTaken { .. })));
         for of in [other, RenameTarget::Workspace] {
             assert_eq!(
-                it.prepare(&rename(of, "")),
+                test.prepare(&rename(of, "")),
                 Err(Refusal::RoleTooLow(Permission::Rename(of)))
             );
         }

@@ -182,9 +182,9 @@ impl MovedQuestion {
 
 /// Returns the number of the level that `question` has in `outcome`; a fraction if it is between two.
 fn level_number(scale: &Scale, outcome: &ReviewOutcome, question: &NodeId) -> Option<Exact> {
-    let it = outcome.questions.get(question)?;
-    let QuestionValue::Value { value, .. } = &it.value else { return None };
-    let option = scale.options.get(it.option?)?;
+    let rated = outcome.questions.get(question)?;
+    let QuestionValue::Value { value, .. } = &rated.value else { return None };
+    let option = scale.options.get(rated.option?)?;
     let between =
         value.as_ref().filter(|_| *value != option.value).and_then(|it| scale.number_of_value(it));
     between.or_else(|| scale.level_number(&option.id).map(Exact::count))
@@ -252,8 +252,9 @@ impl<'a> Transition<'a> {
             }
         }
         let mut causes = Causes { compared: shared.len(), ..Causes::default() };
-        let count_rated =
-            |it: &ReviewOutcome| it.questions.values().filter(|it| it.option.is_some()).count();
+        let count_rated = |outcome: &ReviewOutcome| {
+            outcome.questions.values().filter(|it| it.option.is_some()).count()
+        };
         if count_rated(before.outcome).max(count_rated(after.outcome)) > shared.len() {
             causes.parts.insert(Cause::Questions, Exact::zero());
         }
@@ -332,15 +333,17 @@ impl<'a> Transition<'a> {
     fn exchange_people(&mut self) {
         self.inputs.roles.clone_from(&self.after.inputs.roles);
         let mut others: BTreeSet<MemberId> = BTreeSet::new();
-        for it in &self.shared {
+        for question in &self.shared {
             // Other people don't move a rating that stays as it was.
-            if let Some(kept) = self.after.inputs.kept_ratings.get(&it.id) {
-                self.inputs.kept_ratings.insert(it.id.clone(), kept.clone());
+            if let Some(kept) = self.after.inputs.kept_ratings.get(&question.id) {
+                self.inputs.kept_ratings.insert(question.id.clone(), kept.clone());
             }
-            let answers = self.inputs.answers_mut(it.id.clone());
-            let mut earlier = std::mem::replace(answers, QuestionAnswers::clone(&it.later_answers));
+            let answers = self.inputs.answers_mut(question.id.clone());
+            let mut earlier =
+                std::mem::replace(answers, QuestionAnswers::clone(&question.later_answers));
             others.extend(earlier.keys().filter(|it| !answers.contains_key(it)));
-            let has_level = |answer: &Answer| chosen_number(it.scale, &answer.value).is_some();
+            let has_level =
+                |answer: &Answer| chosen_number(question.scale, &answer.value).is_some();
             for (member, answer) in answers {
                 match earlier.remove(member) {
                     Some(old) if has_level(&old) && has_level(answer) => *answer = old,

@@ -294,11 +294,11 @@ pub fn normalize_reference(reference: &str) -> String {
         }
         Some(_) | None => reference,
     };
-    let parts = plain.trim().split('.').map(|it| {
-        let digits = !it.is_empty() && it.bytes().all(|it| it.is_ascii_digit());
-        let number = it.trim_start_matches('0');
+    let parts = plain.trim().split('.').map(|part| {
+        let digits = !part.is_empty() && part.bytes().all(|it| it.is_ascii_digit());
+        let number = part.trim_start_matches('0');
         if !digits {
-            it.to_lowercase()
+            part.to_lowercase()
         } else if number.is_empty() {
             "0".to_owned()
         } else {

@@ -46,7 +46,9 @@ impl Workspace {
             return None;
         }
         let signed = &self.signed_retrospect(review)?.previous;
-        let figures = |it: &PastResult| (it.day, it.score.clone(), it.tier.clone().map(|it| it.id));
+        let figures = |result: &PastResult| {
+            (result.day, result.score.clone(), result.tier.clone().map(|it| it.id))
+        };
         let mut current =
             self.earlier_results(review).into_iter().filter_map(|it| self.past_result(it));
         current.all(|it| figures(&it) != figures(signed)).then_some(signed)

@@ -71,7 +71,7 @@ pub(super) fn restored_answers(
     lanes: &BTreeMap<MemberId, LaneView>,
     history: impl Fn(MemberId, &NodeId) -> Vec<PastAnswer>,
 ) -> BTreeSet<(NodeId, EditId)> {
-    let value = |it: &AnswerVersion| it.answer.as_ref().map(|it| it.value.clone());
+    let value = |version: &AnswerVersion| version.answer.as_ref().map(|it| it.value.clone());
     let mut found = BTreeSet::new();
     for (question, agreements) in &dossier.agreed {
         for (member, change) in agreements.iter().flat_map(|(agreement, ..)| &agreement.based_on) {

@@ -106,8 +106,8 @@ impl EvidenceCounts {
     /// Counts the rated questions of `outcome`, the result of `inputs`.
     pub fn new(inputs: &ScoringInputs, outcome: &ReviewOutcome) -> Self {
         let mut counts = Self::default();
-        let has_evidence = |it: &Answer| {
-            it.value.option().is_some() && it.evidence.iter().any(|it| !it.is_blank())
+        let has_evidence = |answer: &Answer| {
+            answer.value.option().is_some() && answer.evidence.iter().any(|it| !it.is_blank())
         };
         for (id, _) in outcome.questions.iter().filter(|(_, outcome)| outcome.option.is_some()) {
             let mut answers = inputs.answers_to(id).into_iter().flatten();

@@ -143,12 +143,12 @@ impl Review {
     }
 
     /// Returns the answers that report a test with a lower level than the rating, unless a check has dealt with them.
-    fn outvoted_tests(&self, it: &QuestionStanding<'_>) -> Vec<(MemberId, &Answer)> {
-        let id = &it.question.id;
+    fn outvoted_tests(&self, standing: &QuestionStanding<'_>) -> Vec<(MemberId, &Answer)> {
+        let id = &standing.question.id;
         let is_outvoted = |answer: &Answer| {
             let AnswerBasis::Tested(day) = answer.basis else { return false };
-            let level = answer.value.option().and_then(|level| it.position_of(level));
-            level.is_some_and(|level| level < it.position().0)
+            let level = answer.value.option().and_then(|level| standing.position_of(level));
+            level.is_some_and(|level| level < standing.position().0)
                 && self.check_of(id).is_none_or(|it| it.date < day)
         };
         self.answers_with_free_text(id)

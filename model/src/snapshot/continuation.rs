@@ -82,10 +82,10 @@ impl Workspace {
     pub fn origin_for_copy(&self, review: &Review) -> Option<ReviewOrigin> {
         let signatures = self.sign_off(review.id).into_iter().flat_map(|it| &it.signatures);
         // A copy has no marks, so it names only those who signed on a device that no other member could hold.
-        let signatures = signatures.filter(|it| {
-            it.is_valid()
-                && !it.outdated
-                && self.marks.get(&it.device).is_none_or(|it| it.other_holder().is_none())
+        let signatures = signatures.filter(|signature| {
+            signature.is_valid()
+                && !signature.outdated
+                && self.marks.get(&signature.device).is_none_or(|it| it.other_holder().is_none())
         });
         let decided = review.dossier.decided.iter().filter_map(|question| {
             let (_, by, at) = review.dossier.agreed.get(question)?.first()?;

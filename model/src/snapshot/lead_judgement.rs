@@ -211,9 +211,9 @@ impl Workspace {
                 return false;
             }
             let before = review.earlier.builds_on.and_then(|it| self.reviews.get(&it));
-            let has_agreement = |it: &Review| {
-                let same = it.claim(scale, question).is_some_and(|it| it.value == claim.value);
-                same && !it.sealed && it.ordinal < review.ordinal
+            let has_agreement = |earlier: &Review| {
+                let same = earlier.claim(scale, question).is_some_and(|it| it.value == claim.value);
+                same && !earlier.sealed && earlier.ordinal < review.ordinal
             };
             match before.filter(|it| has_agreement(it)) {
                 Some(before) => review = before,

@@ -35,7 +35,8 @@ impl Workspace {
                 others.any(|it| it.removed.is_none() && same(&it.name))
             }
             RenameTarget::Device(id) => {
-                let owns_device = |it: &&Member| it.devices.iter().any(|it| it.device == id);
+                let owns_device =
+                    |member: &&Member| member.devices.iter().any(|it| it.device == id);
                 let devices = self.members.values().filter(owns_device).flat_map(|it| &it.devices);
                 devices.into_iter().any(|it| it.device != id && same(&it.name))
             }

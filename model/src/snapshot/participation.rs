@@ -105,7 +105,7 @@ impl Workspace {
         };
         let members = review.lanes.values().filter(has_questions).map(|it| it.member);
         let mut names: Vec<&str> =
-            members.map(|it| self.members.get(&it).map_or("", |it| &it.name)).collect();
+            members.map(|member| self.members.get(&member).map_or("", |it| &it.name)).collect();
         for invite in self.invites.values() {
             if self.was_invited_in_vain(review, invite)
                 && !review.questions_for_invited(framework, invite).is_empty()

@@ -136,7 +136,7 @@ impl Signature {
 
 /// Returns the hash of a result's figures: tier, dimensions, measures, ladders and coverage, without texts.
 pub fn outcome_digest(outcome: &ReviewOutcome) -> [u8; 32] {
-    let tier = |it: Option<&muster_scoring::score::Tier>| it.map(|it| it.id.to_string());
+    let tier = |tier: Option<&muster_scoring::score::Tier>| tier.map(|it| it.id.to_string());
     let number = |it: Option<&muster_base::exact::Exact>| it.map(ToString::to_string);
     let dimensions: Vec<_> = outcome
         .dimensions

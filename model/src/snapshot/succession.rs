@@ -62,9 +62,9 @@ impl Workspace {
     /// already.
     pub fn next_review(&self, review: &Review, today: Date) -> Option<NextReview> {
         let assessment = self.assessments.get(&review.assessment)?;
-        let follows = |it: &Review| {
-            let other = self.assessments.get(&it.assessment);
-            it.ordinal > review.ordinal
+        let follows = |later: &Review| {
+            let other = self.assessments.get(&later.assessment);
+            later.ordinal > review.ordinal
                 && other.is_some_and(|it| self.is_same_series(assessment, it))
         };
         if review.state == ReviewState::Open || self.reviews.values().any(|it| follows(it)) {
@@ -95,12 +95,12 @@ impl Workspace {
     /// Returns the previous review of the series.
     pub fn review_before(&self, review: &Review) -> Option<&Review> {
         let assessment = self.assessments.get(&review.assessment)?;
-        let is_earlier = |it: &&Review| {
-            let other = self.assessments.get(&it.assessment);
+        let is_earlier = |earlier: &&Review| {
+            let other = self.assessments.get(&earlier.assessment);
             // A review that two facilitators started separately isn't its own predecessor.
-            let is_duplicate =
-                it.state == ReviewState::Open && self.repeats(review, it.assessment, &it.title);
-            it.ordinal < review.ordinal
+            let is_duplicate = earlier.state == ReviewState::Open
+                && self.repeats(review, earlier.assessment, &earlier.title);
+            earlier.ordinal < review.ordinal
                 && !is_duplicate
                 && other.is_some_and(|it| self.is_same_series(assessment, it))
         };
@@ -109,12 +109,13 @@ impl Workspace {
 
     /// Returns the latest assessment of the series: the one that was created or reviewed last.
     pub fn latest_in_series<'a>(&'a self, assessment: &'a Assessment) -> &'a Assessment {
-        let last_used = |it: &Assessment| {
-            let reviews = self.reviews.values().filter(|review| review.assessment == it.id);
+        let last_used = |candidate: &Assessment| {
+            let reviews = self.reviews.values().filter(|review| review.assessment == candidate.id);
             let last = reviews.max_by_key(|it| it.ordinal);
-            let opened = last.map_or(it.created, |review| review.opened.max(it.created));
+            let opened =
+                last.map_or(candidate.created, |review| review.opened.max(candidate.created));
             // If the times are equal, an assessment without a review counts as the newer one.
-            (opened, last.is_none(), last.map(|it| it.ordinal), it.id)
+            (opened, last.is_none(), last.map(|it| it.ordinal), candidate.id)
         };
         let series = self.assessments.values().filter(|it| self.is_same_series(assessment, it));
         series.max_by_key(|it| last_used(it)).unwrap_or(assessment)
@@ -128,8 +129,8 @@ impl Workspace {
 
     /// Returns the last review of the series of `assessment`.
     pub fn last_review(&self, assessment: &Assessment) -> Option<&Review> {
-        let is_in_series = |it: &&Review| {
-            let other = self.assessments.get(&it.assessment);
+        let is_in_series = |review: &&Review| {
+            let other = self.assessments.get(&review.assessment);
             other.is_some_and(|it| self.is_same_series(assessment, it))
         };
         self.reviews.values().map(AsRef::as_ref).filter(is_in_series).max_by_key(|it| it.ordinal)
@@ -155,7 +156,8 @@ impl Workspace {
             .filter(|it| !it.is_imported() && self.may_pass_on(it, member))?;
         let lane = before.lanes.get(&member)?;
         let answer_to = |it: &NodeId| lane.counted.get(it)?.now.answer.as_deref().cloned();
-        let version = |it: &Review| self.assessments.get(&it.assessment).map(|it| it.framework);
+        let version =
+            |review: &Review| self.assessments.get(&review.assessment).map(|it| it.framework);
         if version(before) == version(review) {
             let answer = answer_to(question)?;
             return Some(PreviousAnswer { answer, change: QuestionChange::Same });

@@ -366,7 +366,8 @@ impl WorkspaceViews {
         let Some(assigned) = folded.assignments.get(&member) else { return true };
         let settings = self.review_source(&|_, _| true).review_settings(folded);
         let answers = lane.answers();
-        let is_answered = |it: &NodeId| answers.get(it).is_some_and(|it| it.now.answer.is_some());
+        let is_answered =
+            |question: &NodeId| answers.get(question).is_some_and(|it| it.now.answer.is_some());
         let asked = settings.asked_among(framework, framework.assigned_questions(assigned));
         asked.iter().all(|it| framework.scale_of(it).is_none() || is_answered(&it.id))
     }

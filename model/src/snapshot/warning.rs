@@ -110,14 +110,14 @@ impl super::Workspace {
     pub fn dispute(&self) -> Option<&Dispute> {
         self.warnings
             .iter()
-            .find_map(|it| if let Warning::Dispute(it) = it { Some(it) } else { None })
+            .find_map(|warning| if let Warning::Dispute(it) = warning { Some(it) } else { None })
     }
 
     /// Returns the work that waits for an owner's decision.
     pub fn late_work(&self) -> impl Iterator<Item = &LateWork> {
         self.warnings
             .iter()
-            .filter_map(|it| if let Warning::LateWork(it) = it { Some(it) } else { None })
+            .filter_map(|warning| if let Warning::LateWork(it) = warning { Some(it) } else { None })
     }
 
     /// Returns whether changes are here whose predecessors haven't arrived.

@@ -246,7 +246,7 @@ impl Coverage {
     fn add_submissions(&mut self, control: &ControlState) {
         let lanes = || control.reviews.values().flat_map(|it| it.lanes.values());
         let submitted = lanes().filter(|it| !it.submissions.is_empty());
-        let united = submitted.filter(|it| it.pinned.as_ref().is_some_and(|it| it.len() > 1));
+        let united = submitted.filter(|lane| lane.pinned.as_ref().is_some_and(|it| it.len() > 1));
         self.add("submitted on two devices", united.count());
     }
 }

@@ -150,16 +150,20 @@ impl Summary {
     /// Summarises the result of the second implementation.
     pub(crate) fn of_reference(reference: &ReferenceFold<'_>) -> Self {
         let name = |item: NamedItem| reference.names.get(&item).map(ToString::to_string);
-        let summarize_person = |it: &Person| PersonSummary {
-            first_device: it.first_device,
-            name: name(NamedItem::Person(it.first_device)),
-            devices: it.devices.iter().map(|it| (*it, name(NamedItem::Device(*it)))).collect(),
-            is_guest: it.is_guest,
-            is_erased: reference.erased.contains(&it.first_device),
-            removed_by: it.removed.map(|(_, by)| by),
-            role: it.role,
-            first_role: it.first_role,
-            later_roles: it.later_roles.iter().map(|(_, role, it)| (*role, it.clone())).collect(),
+        let summarize_person = |person: &Person| PersonSummary {
+            first_device: person.first_device,
+            name: name(NamedItem::Person(person.first_device)),
+            devices: person.devices.iter().map(|it| (*it, name(NamedItem::Device(*it)))).collect(),
+            is_guest: person.is_guest,
+            is_erased: reference.erased.contains(&person.first_device),
+            removed_by: person.removed.map(|(_, by)| by),
+            role: person.role,
+            first_role: person.first_role,
+            later_roles: person
+                .later_roles
+                .iter()
+                .map(|(_, role, it)| (*role, it.clone()))
+                .collect(),
         };
         let tickets = reference.tickets.iter().map(|(number, it)| {
             let admitted = it.admitted.clone();
@@ -198,20 +202,20 @@ impl Summary {
 fn summarize_reference_review(
     reference: &ReferenceFold<'_>,
     at: OpIndex,
-    it: &Review,
+    review: &Review,
 ) -> ReviewSummary {
     ReviewSummary {
         name: reference.names.get(&NamedItem::Review(at)).map(ToString::to_string),
-        due: it.due,
+        due: review.due,
         is_closed: reference.is_finished(at, None),
         finishes: reference.standing(at, None).iter().map(|it| (it.index, it.version)).collect(),
-        revealed: it.endings.first().copied(),
-        removed_by: it.removed_by,
-        assigned: it.assigned.clone(),
-        asked_to_sign: it.asked_to_sign.clone(),
-        signed: it.finishes.iter().flat_map(|it| it.signed.clone()).collect(),
-        excluded: it.excluded.iter().map(|&(_, person)| person).collect(),
-        lanes: it
+        revealed: review.endings.first().copied(),
+        removed_by: review.removed_by,
+        assigned: review.assigned.clone(),
+        asked_to_sign: review.asked_to_sign.clone(),
+        signed: review.finishes.iter().flat_map(|it| it.signed.clone()).collect(),
+        excluded: review.excluded.iter().map(|&(_, person)| person).collect(),
+        lanes: review
             .lanes
             .iter()
             .map(|(whose, lane)| (*whose, summarize_reference_lane(lane)))
@@ -291,8 +295,8 @@ impl Numbers {
     }
 
     fn former_devices(&self, control: &ControlState) -> BTreeMap<Device, Vec<Vec<OpIndex>>> {
-        let former = control.former.iter().map(|(device, it)| {
-            (self.devices[device], it.cutoffs.iter().map(|it| self.indexes_of(it)).collect())
+        let former = control.former.iter().map(|(device, former)| {
+            (self.devices[device], former.cutoffs.iter().map(|it| self.indexes_of(it)).collect())
         });
         former.collect()
     }

@@ -349,8 +349,8 @@ pub fn open_bundle(
     let content = content.strip_prefix(&[version]).ok_or(BundleError::Damaged)?;
     let opened =
         if version == VERSION { decode_exact(content) } else { format_3::decode_bundle(content) };
-    let is_genuine = |it: &OpenedBundle| {
-        it.cover == cover && it.receipt.as_ref().is_none_or(|it| it.is_valid(workspace))
+    let is_genuine = |bundle: &OpenedBundle| {
+        bundle.cover == cover && bundle.receipt.as_ref().is_none_or(|it| it.is_valid(workspace))
     };
     opened.filter(is_genuine).ok_or(BundleError::Damaged)
 }

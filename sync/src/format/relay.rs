@@ -122,11 +122,12 @@ pub(crate) fn check_authority(authority: &str) -> Result<(), RelayError> {
             None => (authority, None),
         },
     };
-    let port_fits = port.is_none_or(|it| {
-        it.chars().all(|it| it.is_ascii_digit()) && it.parse::<u16>().is_ok_and(|it| it > 0)
+    let port_fits = port.is_none_or(|port| {
+        port.chars().all(|it| it.is_ascii_digit()) && port.parse::<u16>().is_ok_and(|it| it > 0)
     });
-    let is_label =
-        |it: &str| !it.is_empty() && it.chars().all(|it| it.is_ascii_alphanumeric() || it == '-');
+    let is_label = |label: &str| {
+        !label.is_empty() && label.chars().all(|it| it.is_ascii_alphanumeric() || it == '-')
+    };
     let host = host.strip_suffix('.').unwrap_or(host);
     if port_fits && host.split('.').all(is_label) { Ok(()) } else { Err(RelayError::Host) }
 }

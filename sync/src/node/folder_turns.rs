@@ -52,7 +52,9 @@ impl FolderTurns {
 
     /// Asks for a turn in the background.
     pub(super) fn ask_for_turn(&self, urgency: Urgency) {
-        self.wanted.send_modify(|it| *it = it.filter(|it| *it == Urgency::Now).or(Some(urgency)));
+        self.wanted.send_modify(|wanted| {
+            *wanted = wanted.filter(|it| *it == Urgency::Now).or(Some(urgency))
+        });
     }
 
     /// Waits until the next turn in the background is due.

@@ -74,7 +74,7 @@ impl WorkspaceDir {
     fn files_of_logs(&self) -> io::Result<Vec<PathBuf>> {
         let mut entries = folder::list_entries(&self.folder)?;
         entries.retain(|it| it.file_name().to_string_lossy().starts_with("log"));
-        entries.retain(|it| it.file_type().is_ok_and(|it| it.is_file()));
+        entries.retain(|entry| entry.file_type().is_ok_and(|it| it.is_file()));
         Ok(entries.iter().map(fs::DirEntry::path).collect())
     }
 
@@ -93,7 +93,7 @@ impl WorkspaceDir {
             })
         };
         let mut files = self.files_of_logs()?;
-        files.retain(|it| !it.file_name().and_then(|it| it.to_str()).is_some_and(is_own));
+        files.retain(|file| !file.file_name().and_then(|it| it.to_str()).is_some_and(is_own));
         Ok(files)
     }
 

@@ -342,8 +342,8 @@ fn changes_after_submitting_count_at_the_reveal() {
     sync(&mut ana, &mut ben);
     ana.commit_edit(Edit::Reveal(id), NOW).unwrap();
     sync(&mut ana, &mut ben);
-    for it in [&mut ana, &mut ben] {
-        let shown = it.snapshot();
+    for replica in [&mut ana, &mut ben] {
+        let shown = replica.snapshot();
         let lane = &only_review(&shown).lanes[&member];
         assert!(!lane.counted.is_empty() && lane.counted == lane.answers);
         assert!(lane.late.is_empty() && lane.alarm.is_none(), "{:?}", lane.alarm);

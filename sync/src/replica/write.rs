@@ -143,28 +143,28 @@ impl Replica {
         is_taken: impl Fn(&mut Self, &Edit) -> Result<bool, WriteError>,
     ) -> WriteResult {
         self.new_recovery_code = None;
-        self.in_transaction(|it| {
+        self.in_transaction(|replica| {
             let mut envelopes = Vec::new();
             let mut edits = edits.into_iter().peekable();
-            let mut workspace = it.snapshot();
+            let mut workspace = replica.snapshot();
             let mut has_written_operations = false;
-            let overfull = it.overfull_reviews();
+            let overfull = replica.overfull_reviews();
             while let Some(first) = edits.next() {
                 // Only operations change rights, and the fold checks those that follow them.
                 if has_written_operations && !workspace.permissions_for(&first).is_empty() {
-                    workspace = it.snapshot();
+                    workspace = replica.snapshot();
                     has_written_operations = false;
                 }
                 let similar = guest_batches::take_similar(&first, &mut edits);
                 iter::once(&first).chain(&similar).try_for_each(|it| workspace.may_write(it))?;
                 has_written_operations |= !is_document_edit(&first);
-                if !is_taken(it, &first)? {
-                    envelopes.extend(it.write_with_similar(first, similar, now)?);
+                if !is_taken(replica, &first)? {
+                    envelopes.extend(replica.write_with_similar(first, similar, now)?);
                 }
             }
-            it.check_number_of_people(&overfull)?;
+            replica.check_number_of_people(&overfull)?;
             // An edit that was sealed meanwhile precedes one of the other envelopes in its log.
-            envelopes.retain(|id| it.is_unsent(id) || it.state.index.contains(id));
+            envelopes.retain(|id| replica.is_unsent(id) || replica.state.index.contains(id));
             Ok(envelopes)
         })
     }

@@ -103,8 +103,8 @@ fn an_overruled_reply_says_who_changed_it() {
         window.press(level);
     }
     window.press("Record 5 answers");
-    assert!(window.happens(|it| {
-        it.workspace().current_review().unwrap().lanes.values().any(|it| it.answers.len() == 5)
+    assert!(window.happens(|window| {
+        window.workspace().current_review().unwrap().lanes.values().any(|it| it.answers.len() == 5)
     }));
     window.close();
     ana.ok(&["answer", "L1", "--evidence", &reply, "--for", "Dora"]);

@@ -76,7 +76,7 @@ impl Window {
     }
 
     pub(super) fn press(&mut self, name: &str) {
-        self.wait_for(name, |it| it.find(BUTTONS, name).is_some_and(|it| is_enabled(&it)));
+        self.wait_for(name, |window| window.find(BUTTONS, name).is_some_and(|it| is_enabled(&it)));
         self.find(BUTTONS, name).unwrap().click_accesskit();
         self.0.run_ok();
     }

@@ -209,7 +209,7 @@ fn tokenize(code: &str) -> Vec<(usize, Token)> {
             }
             ('\'', Some('\\')) => index = end_of(&characters, index + 3, |it| it[0] == '\'') + 1,
             ('\'', Some(_)) if characters.get(index + 2) == Some(&'\'') => index += 3,
-            (it, _) if is_word(it) => {
+            (character, _) if is_word(character) => {
                 index = end_of(&characters, index, |it| !is_word(it[0]));
                 // A prefix of a string literal, such as the `b` of `b"…"`, isn't a token.
                 if characters.get(index) != Some(&'"') {

@@ -111,9 +111,9 @@ fn the_latest_two_reviews_are_compared_by_default() {
     let sheet = temp_dir.path().join("answers.csv").display().to_string();
     let questions = ana.json(&["questions"]);
     let mut rows = "question,level\n".to_owned();
-    for it in questions["questions"].as_array().unwrap() {
-        if it["levels"].as_array().is_some_and(|it| !it.is_empty()) {
-            writeln!(rows, "{},level2", it["id"].as_str().unwrap()).unwrap();
+    for question in questions["questions"].as_array().unwrap() {
+        if question["levels"].as_array().is_some_and(|it| !it.is_empty()) {
+            writeln!(rows, "{},level2", question["id"].as_str().unwrap()).unwrap();
         }
     }
     fs::write(&sheet, &rows).unwrap();

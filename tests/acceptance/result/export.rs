@@ -11,8 +11,8 @@ fn to_json(value: &hydrate::Value) -> Value {
     match value {
         hydrate::Value::Scalar(it) => json!(it),
         hydrate::Value::Text(it) => json!(it.to_string()),
-        hydrate::Value::List(it) => it.iter().map(|it| to_json(&it.value)).collect(),
-        hydrate::Value::Map(it) => it.iter().map(|(key, it)| (key, to_json(&it.value))).collect(),
+        hydrate::Value::List(list) => list.iter().map(|it| to_json(&it.value)).collect(),
+        hydrate::Value::Map(map) => map.iter().map(|(key, it)| (key, to_json(&it.value))).collect(),
     }
 }
 

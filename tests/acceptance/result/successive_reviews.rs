@@ -12,9 +12,9 @@ use crate::support::devices::{Device, FRAMEWORK, start_review};
 pub(crate) fn answer_all(device: &Device, level: u32) {
     let all = device.json(&["questions", FRAMEWORK]);
     let mut sheet = "question,level\n".to_owned();
-    for it in all["questions"].as_array().unwrap() {
-        if it["levels"].as_array().is_some_and(|it| !it.is_empty()) {
-            writeln!(sheet, "{},{level}", it["id"].as_str().unwrap()).unwrap();
+    for question in all["questions"].as_array().unwrap() {
+        if question["levels"].as_array().is_some_and(|it| !it.is_empty()) {
+            writeln!(sheet, "{},{level}", question["id"].as_str().unwrap()).unwrap();
         }
     }
     let path = device.dir.join("sheet.csv");

@@ -547,8 +547,8 @@ async fn a_carrier_who_withholds_or_alters_records_only_delays_them() {
         .iter()
         .enumerate()
         .filter(|(n, _)| n % 8 != 7)
-        .map(|(n, it)| {
-            let mut it = it.clone();
+        .map(|(n, record)| {
+            let mut it = record.clone();
             if n % 8 == 1 {
                 let middle = it.len() / 2;
                 it[middle] ^= 1;

@@ -46,8 +46,8 @@ pub(crate) fn write_new_version(device: &Device, folder: &Path) -> String {
         pack[key].as_array_mut().unwrap().retain(|it| !is_removed(&it["node"]));
     }
     for (list, key) in [("cadence", "nodes"), ("barriers", "questions")] {
-        for it in pack[list].as_array_mut().unwrap() {
-            it[key].as_array_mut().unwrap().retain(|it| !is_removed(it));
+        for item in pack[list].as_array_mut().unwrap() {
+            item[key].as_array_mut().unwrap().retain(|it| !is_removed(it));
         }
     }
     pack["measures"][3]["where"]["ids"].as_array_mut().unwrap().retain(|it| !is_removed(it));

@@ -22,7 +22,7 @@ fn an_erasure_spares_a_file_that_an_unread_review_still_refers_to() {
     ana.ok(&["export", sheet.to_str().unwrap()]);
     move_on(&ana);
     ana.ok(&["import", sheet.to_str().unwrap(), "--yes"]);
-    assert!(ana.review().lanes.values().any(|it| it.files().any(|it| it.id.to_string() == id)));
+    assert!(ana.review().lanes.values().any(|lane| lane.files().any(|it| it.id.to_string() == id)));
     ana.answer_and_finish();
 
     ana.erase_notes("Third");

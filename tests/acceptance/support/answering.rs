@@ -55,9 +55,9 @@ async fn answer_repeatedly(data_dir: PathBuf, first: u64) -> Result<(), String> 
     let questions: Vec<(NodeId, Vec<OptionId>)> = framework
         .questions()
         .into_iter()
-        .filter_map(|it| {
-            let options = &framework.scale_of(it)?.options;
-            Some((it.id.clone(), options.iter().map(|it| it.id.clone()).collect()))
+        .filter_map(|question| {
+            let options = &framework.scale_of(question)?.options;
+            Some((question.id.clone(), options.iter().map(|it| it.id.clone()).collect()))
         })
         .collect();
     for number in first.. {

@@ -100,17 +100,21 @@ fn describe_shared_state(snapshot: &Workspace) -> String {
     for it in snapshot.members.values() {
         writeln!(out, "{} {:?} {}", it.name, it.role, it.removed.is_some()).unwrap();
     }
-    for it in snapshot.reviews.values() {
-        let tier = it.result.as_ref().and_then(|it| it.tier.as_ref()).map(|it| &it.name);
-        let state = it.state;
-        let revealed = it.revealed.is_some();
-        let fingerprint = &it.fingerprint;
-        let sealed = it.sealed;
-        let day = it.as_of;
-        writeln!(out, "{} {state:?} {revealed} {tier:?} {fingerprint} {sealed} {day}", it.title)
-            .unwrap();
+    for review in snapshot.reviews.values() {
+        let tier = review.result.as_ref().and_then(|it| it.tier.as_ref()).map(|it| &it.name);
+        let state = review.state;
+        let revealed = review.revealed.is_some();
+        let fingerprint = &review.fingerprint;
+        let sealed = review.sealed;
+        let day = review.as_of;
+        writeln!(
+            out,
+            "{} {state:?} {revealed} {tier:?} {fingerprint} {sealed} {day}",
+            review.title
+        )
+        .unwrap();
         let result =
-            it.result.as_ref().map(|it| muster_model::snapshot::signing::outcome_digest(it));
+            review.result.as_ref().map(|it| muster_model::snapshot::signing::outcome_digest(it));
         writeln!(out, "  {result:?}").unwrap();
     }
     for it in snapshot.sign_offs.values().flat_map(|it| &it.signatures) {

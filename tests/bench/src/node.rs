@@ -74,7 +74,7 @@ async fn run_with_newcomer(scenario: &str, data_dir: &Path) -> Figures {
         let shown = facilitator.snapshot();
         let fingerprint = &shown.reviews[&id].fingerprint;
         newcomer
-            .wait_for(|it| it.reviews.get(&id).is_some_and(|it| it.fingerprint == *fingerprint))
+            .wait_for(|workspace| workspace.reviews.get(&id).is_some_and(|it| it.fingerprint == *fingerprint))
             .await;
         figures([("joined", millis_since(start))])
     };

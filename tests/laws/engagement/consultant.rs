@@ -68,18 +68,20 @@ impl Consultant {
             scope: "Three depots".into(),
         };
         let assessment = AssessmentId::of_op(world.edit(NAME, create).unwrap().pop().unwrap());
-        let mut it = Self { workspace: world.snapshot(NAME), world, now: Timestamp(0), assessment };
-        it.go_to(first_day);
-        it.commit(&Rename { of: RenameTarget::Workspace, to: "Harbour Refrigeration".into() });
-        let dimensions = it.world.framework.dimensions().iter();
+        let mut consultant =
+            Self { workspace: world.snapshot(NAME), world, now: Timestamp(0), assessment };
+        consultant.go_to(first_day);
+        consultant
+            .commit(&Rename { of: RenameTarget::Workspace, to: "Harbour Refrigeration".into() });
+        let dimensions = consultant.world.framework.dimensions().iter();
         let settings = dimensions
             .map(|it| Setting::Target {
                 node: it.id.clone(),
                 target_level: Some(TargetLevel::Option(level(3))),
             })
             .collect();
-        it.commit(&ChangeSettings { assessment, review: None, settings });
-        it
+        consultant.commit(&ChangeSettings { assessment, review: None, settings });
+        consultant
     }
 
     /// Sets the clock to noon of that day.

@@ -118,18 +118,19 @@ impl Series {
                 figures: Vec::new(),
             });
         }
-        for it in &mut routines {
+        for routine in &mut routines {
             if self.rng.once_in(2) {
                 continue;
             }
             let workspace = self.snapshot();
             let day = self.ledger.day;
-            let stored = workspace.plans[&assessment].actions[&it.id].routine.as_ref().unwrap();
+            let stored =
+                workspace.plans[&assessment].actions[&routine.id].routine.as_ref().unwrap();
             let figure = (stored.figure.is_some() && !self.rng.once_in(4))
                 .then(|| Exact::count(self.rng.below(101)));
-            it.figures.extend(figure.clone().map(|it| (day, it)));
-            it.due = day.plus_months(stored.months.into()).unwrap();
-            self.commit(&CompleteRoutine { assessment, routine: it.id, day, figure });
+            routine.figures.extend(figure.clone().map(|it| (day, it)));
+            routine.due = day.plus_months(stored.months.into()).unwrap();
+            self.commit(&CompleteRoutine { assessment, routine: routine.id, day, figure });
         }
         self.ledger.routines = routines;
     }

@@ -325,7 +325,7 @@ impl World {
     ) -> Result<Vec<EnvelopeId>, WriteError> {
         let node = self.question(&sample.question);
         let options = node.and_then(|it| self.framework.scale_of(&it)).map(|it| it.options.clone());
-        let option = options.and_then(|it| it.get(sample.level).map(|it| it.id.clone()));
+        let option = options.and_then(|options| options.get(sample.level).map(|it| it.id.clone()));
         let (Some(node), Some(option)) = (self.question(&sample.question), option) else {
             return Ok(Vec::new());
         };

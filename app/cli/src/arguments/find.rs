@@ -83,8 +83,8 @@ fn named_workspace(node_state: &NodeState, wanted: &str) -> Result<Arc<SyncedWor
         return Err(Failure::failed(format!("Organisation {} is locked", id.short()), remedy));
     }
     // While a workspace is locked, one word of a name isn't enough: it may refer to the locked one.
-    let by_name = |it: &Arc<SyncedWorkspace>| {
-        match_any_word(&it.workspace.name, wanted)
+    let by_name = |synced: &Arc<SyncedWorkspace>| {
+        match_any_word(&synced.workspace.name, wanted)
             .filter(|it| locked.is_empty() || *it < MatchQuality::Word)
     };
     let fits = |it: &Arc<SyncedWorkspace>| {
@@ -299,9 +299,11 @@ pub(crate) fn members_like<'a>(workspace: &'a Workspace, wanted: &str) -> Vec<&'
     // Number of letters that may be wrong, missing or swapped.
     let max_errors = if wanted.chars().count() > 4 { 2 } else { 1 };
     let is_near = |name: &str| strsim::osa_distance(&name.to_lowercase(), &wanted) <= max_errors;
-    let is_similar = |it: &&Member| {
-        let mut long_words = it.name.split_whitespace().filter(|it| it.chars().count() > 2);
-        match_any_word(&it.name, &wanted).is_some() || is_near(&it.name) || long_words.any(is_near)
+    let is_similar = |candidate: &&Member| {
+        let mut long_words = candidate.name.split_whitespace().filter(|it| it.chars().count() > 2);
+        match_any_word(&candidate.name, &wanted).is_some()
+            || is_near(&candidate.name)
+            || long_words.any(is_near)
     };
     workspace.members.values().filter(|it| it.removed.is_none()).filter(is_similar).collect()
 }
@@ -402,14 +404,14 @@ pub(crate) fn target_level(
         let labels = label.values().map(String::as_str).filter(|it| !it.is_empty());
         labels.chain([id]).any(|it| it.to_lowercase() == requested)
     };
-    let is_level = |it: &&AvailableTarget<'_>| match it {
+    let is_level = |target: &&AvailableTarget<'_>| match target {
         AvailableTarget::Option(it) if number.is_some() => {
             framework.level_number_at(node, &it.id) == number
         }
         AvailableTarget::Option(it) => is_named(it.id.as_str(), &it.label),
         AvailableTarget::Rung(_) => false,
     };
-    let is_rung = |it: &&AvailableTarget<'_>| match it {
+    let is_rung = |target: &&AvailableTarget<'_>| match target {
         AvailableTarget::Option(_) => false,
         AvailableTarget::Rung(it) => is_named(it.id.as_str(), &it.name),
     };
@@ -488,17 +490,17 @@ pub(crate) fn action<'a>(
 /// Finds a framework by its id, the end of its id, its title, its hash, or a name with the version.
 pub(crate) fn framework(all: Vec<Arc<Framework>>, wanted: &str) -> Result<Arc<Framework>, Failure> {
     let title = |it: &Framework| it.pack().in_english(&it.pack().title).to_owned();
-    let fits = |it: &Arc<Framework>| {
-        let id = it.pack().id.as_str();
-        let version = &it.pack().version;
-        let title_and_version = format!("{} {version}", title(it));
-        let id_and_hash = format!("{id} {}", it.hash().short());
-        let full_names = [full_name(it), title_and_version, id_and_hash];
+    let fits = |framework: &Arc<Framework>| {
+        let id = framework.pack().id.as_str();
+        let version = &framework.pack().version;
+        let title_and_version = format!("{} {version}", title(framework));
+        let id_and_hash = format!("{id} {}", framework.hash().short());
+        let full_names = [full_name(framework), title_and_version, id_and_hash];
         (full_names.iter().any(|it| it == wanted).then_some(MatchQuality::Exact))
             .or_else(|| match_name(id, wanted))
-            .or_else(|| match_name(&title(it), wanted))
+            .or_else(|| match_name(&title(framework), wanted))
             .or_else(|| match_ending(id, wanted))
-            .or_else(|| match_name(&it.hash().to_string(), wanted))
+            .or_else(|| match_name(&framework.hash().to_string(), wanted))
     };
     let name = |it: &Arc<Framework>| {
         format!("{} {} ({})", it.pack().id, it.pack().version, it.hash().short())

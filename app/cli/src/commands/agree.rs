@@ -102,11 +102,11 @@ pub(super) async fn run(
             out.line(format!("{name}: nothing is agreed on, so nothing changed"))?;
         }
         None => out.line(format!("{name}: the agreed answer was withdrawn"))?,
-        Some(it) => {
-            let value = it.value.as_ref();
+        Some(agreement) => {
+            let value = agreement.value.as_ref();
             let value =
                 value.map(|it| labels::describe_value(&context.framework, Some(question), it));
-            let how = labels::decision(it.decision);
+            let how = labels::decision(agreement.decision);
             out.line(match value {
                 Some(value) => format!("{name}: {value}, {how}"),
                 None => format!("{name}: {how}"),

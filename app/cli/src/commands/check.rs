@@ -126,9 +126,9 @@ fn print_checks(
     let describe =
         |it: &Node| Some(BriefCheck::new(context.workspace(), framework, it, listed.get(&it.id)?));
     let checks: Vec<BriefCheck> = questions.into_iter().filter_map(describe).collect();
-    for it in &checks {
-        out.line(format!("{}: {}\n  {}", it.subject, it.level, it.describe()))?;
-        it.evidence.iter().try_for_each(|it| out.line(format!("  {it}")))?;
+    for check in &checks {
+        out.line(format!("{}: {}\n  {}", check.subject, check.level, check.describe()))?;
+        check.evidence.iter().try_for_each(|it| out.line(format!("  {it}")))?;
     }
     match (only, checks.is_empty()) {
         (Some(it), true) => {

@@ -103,7 +103,7 @@ async fn print_answers(
     let answers = context.asked(question).history(&history);
     out.line(labels::question_title(&context.framework, question))?;
     for entry in &answers {
-        let it = &entry.written;
+        let written = &entry.written;
         let at = local_time::format_minute(entry.written.at);
         let kind = if entry.is_agreed { "Agreed answer, recorded by " } else { "" };
         let mark = match (entry.counts, entry.is_late) {
@@ -111,9 +111,13 @@ async fn print_answers(
             (false, true) => "  too late to count",
             (false, false) => "",
         };
-        out.line(format!("  {at}  {kind}{}: {}{mark}", it.author, it.text))?;
+        out.line(format!("  {at}  {kind}{}: {}{mark}", written.author, written.text))?;
         out.lines(
-            it.answer.iter().flat_map(|it| &it.evidence).map(|it| format!("    Evidence: {it}")),
+            written
+                .answer
+                .iter()
+                .flat_map(|it| &it.evidence)
+                .map(|it| format!("    Evidence: {it}")),
         )?;
     }
     if answers.is_empty() {

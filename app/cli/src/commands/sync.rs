@@ -138,8 +138,8 @@ async fn sync_by_network(
     if let Some(rejection) = find_rejection(&synced, &dialled_endpoints) {
         // A peer may reject this device only because it hasn't received its admission yet. That is no error if the
         // user didn't dial that peer and another peer has all changes.
-        let is_up_to_date = |it: &DeviceId| {
-            let peer = synced.sync.peers.get(it);
+        let is_up_to_date = |device: &DeviceId| {
+            let peer = synced.sync.peers.get(device);
             peer.is_some_and(|it| it.has_everything && it.last_disconnect.is_none())
         };
         let has_exchanged =

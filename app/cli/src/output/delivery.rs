@@ -172,10 +172,10 @@ pub(crate) fn describe_changes(
 /// Returns a value that changes when the others need a new file about the result of `review`.
 fn progress<'a>(workspace: &'a Workspace, review: &Review) -> impl PartialEq + use<'a> {
     let sign_off = workspace.sign_off(review.id);
-    let signed = sign_off.map(|it| {
+    let signed = sign_off.map(|sign_off| {
         (
-            it.asked.keys().collect::<Vec<_>>(),
-            it.signatures.iter().map(|it| it.op).collect::<Vec<_>>(),
+            sign_off.asked.keys().collect::<Vec<_>>(),
+            sign_off.signatures.iter().map(|it| it.op).collect::<Vec<_>>(),
         )
     });
     (ResultPart::of(workspace, review), review.state, signed)

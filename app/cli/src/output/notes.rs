@@ -34,9 +34,9 @@ pub(crate) fn unassigned(workspace: &Workspace, review: &Review) -> Option<Strin
 /// Returns a warning for each title that several open reviews of one site have. That happens if two members open one concurrently.
 pub(crate) fn same_titles(workspace: &Workspace) -> Vec<String> {
     let mut ids: BTreeMap<_, Vec<String>> = BTreeMap::new();
-    for it in workspace.reviews.values().filter(|it| it.state != ReviewState::Closed) {
-        let site = workspace.assessments.get(&it.assessment).map(|it| (&it.title, &it.scope));
-        ids.entry((site, it.title.to_lowercase())).or_default().push(it.id.short());
+    for review in workspace.reviews.values().filter(|it| it.state != ReviewState::Closed) {
+        let site = workspace.assessments.get(&review.assessment).map(|it| (&it.title, &it.scope));
+        ids.entry((site, review.title.to_lowercase())).or_default().push(review.id.short());
     }
     ids.retain(|_, ids| ids.len() > 1);
     let mergeable: Vec<String> =
@@ -98,7 +98,8 @@ pub(crate) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> Strin
         |id: &WorkspaceId| find(id).map_or_else(|| id.short(), |it| it.name.clone());
     let owner = |id: &WorkspaceId, device: &DeviceId| {
         let members = find(id).into_iter().flat_map(|it| it.members.values());
-        let owner = members.into_iter().find(|it| it.devices.iter().any(|it| it.device == *device));
+        let owner =
+            members.into_iter().find(|member| member.devices.iter().any(|it| it.device == *device));
         owner.map_or_else(|| device.short(), |it| it.name.clone())
     };
     match event {
@@ -152,7 +153,9 @@ pub(crate) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> Strin
 
 /// Returns the name of the device's owner.
 pub(crate) fn device_owner(workspace: &Workspace, device: DeviceId) -> String {
-    let member =
-        workspace.members.values().find(|it| it.devices.iter().any(|it| it.device == device));
+    let member = workspace
+        .members
+        .values()
+        .find(|member| member.devices.iter().any(|it| it.device == device));
     member.map_or_else(|| device.short(), |it| it.name.clone())
 }

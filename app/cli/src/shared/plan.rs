@@ -96,7 +96,7 @@ impl FindingOptions {
         context: &ReviewContext,
         title: Option<String>,
     ) -> Result<Vec<FindingEntry>, Failure> {
-        let find = |it: &String| find::question(&context.framework, it).map(|it| it.id.clone());
+        let find = |name: &String| find::question(&context.framework, name).map(|it| it.id.clone());
         let questions = self.about.map(|all| all.iter().map(find).collect()).transpose()?;
         let severity = self.severity.map(|it| match it {
             SeverityArgument::Critical => Severity::Critical,
@@ -184,14 +184,20 @@ fn read_owner(
 }
 
 pub(crate) fn print_finding(group: &PlanFinding, out: &mut CliOutput) -> Result<(), Failure> {
-    let it = &group.finding;
-    let origin = if it.is_proposed { "proposed" } else { "" };
-    out.line(join_filled(&[&it.heading(), labels::severity(it.severity), origin], " · "))?;
+    let finding = &group.finding;
+    let origin = if finding.is_proposed { "proposed" } else { "" };
+    out.line(join_filled(
+        &[&finding.heading(), labels::severity(finding.severity), origin],
+        " · ",
+    ))?;
     let today = local_time::today();
-    let mut lines =
-        vec![if it.state == FindingState::Fixed { it.note.clone() } else { it.statement() }];
-    lines.extend(it.details());
-    lines.push(it.describe_acceptance(today));
+    let mut lines = vec![if finding.state == FindingState::Fixed {
+        finding.note.clone()
+    } else {
+        finding.statement()
+    }];
+    lines.extend(finding.details());
+    lines.push(finding.describe_acceptance(today));
     for action in group.work() {
         let item = OpenItem::of_action(action, today);
         let due = if action.is_open() || group.is_reported_done() {

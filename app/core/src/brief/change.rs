@@ -83,7 +83,7 @@ fn comparable_score<'a>(past: &'a PastResult, outcome: &ReviewOutcome) -> Option
 /// Returns the name of a stored tier in the language of `framework`.
 fn tier_name(framework: &Framework, tier: &Tier) -> String {
     let ladder = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root);
-    let rung = ladder.and_then(|it| it.rungs.iter().find(|it| it.id == tier.id));
+    let rung = ladder.and_then(|ladder| ladder.rungs.iter().find(|it| it.id == tier.id));
     rung.map_or(tier.name.as_str(), |it| framework.localized(&it.name)).to_owned()
 }
 
@@ -192,8 +192,8 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
 /// Returns whether more than half of the ratings below `node` are the lead's judgement.
 pub(super) fn is_mostly_judged(source: &BriefSource<'_>, node: &Node) -> bool {
     let mut rated = questions_below(node);
-    rated.retain(|it| {
-        source.now.outcome.questions.get(&it.id).is_some_and(|it| it.option.is_some())
+    rated.retain(|question| {
+        source.now.outcome.questions.get(&question.id).is_some_and(|it| it.option.is_some())
     });
     2 * rated.iter().filter(|it| source.judgements.contains(&it.id)).count() > rated.len()
 }
@@ -354,20 +354,20 @@ pub(super) fn moved_subjects(source: &BriefSource<'_>) -> Vec<MovedSubject> {
 pub(super) fn trend_points(source: &BriefSource<'_>) -> Vec<TrendPoint> {
     let ScoredReview { review, framework, outcome, .. } = source.now;
     let own = source.workspace.past_result(review);
-    let point = |it: &PastResult| {
-        let value = comparable_score(it, outcome);
-        let format = it
+    let point = |result: &PastResult| {
+        let value = comparable_score(result, outcome);
+        let format = result
             .score
             .as_ref()
-            .map(|(measure, _)| ScoreFormat::new(framework, measure, it.range.as_ref()));
+            .map(|(measure, _)| ScoreFormat::new(framework, measure, result.range.as_ref()));
         let figure = format.zip(value).map(|(format, it)| format.with_unit(it));
         TrendPoint {
-            review: it.title.clone(),
-            as_of: it.day,
-            tier: it.tier.as_ref().map(|it| tier_name(framework, it)),
+            review: result.title.clone(),
+            as_of: result.day,
+            tier: result.tier.as_ref().map(|it| tier_name(framework, it)),
             figure: figure.unwrap_or_else(|| tr!("results-no-value").to_owned()),
             value: value.cloned(),
-            share: value.and_then(|score| labels::share_of_range(score, it.range.as_ref())),
+            share: value.and_then(|score| labels::share_of_range(score, result.range.as_ref())),
         }
     };
     let earlier = source.before.iter().flat_map(|it| it.older.iter().chain([&it.previous]));

@@ -70,14 +70,14 @@ pub(super) fn applying_barriers(
         low.map(name).collect::<Vec<_>>().join("; ")
     };
     applying
-        .map(|it| BarrierText {
-            title: localized(&it.title),
-            text: low_subjects(it),
-            remedy: barrier_remedy(now.framework, it, ranked),
+        .map(|barrier| BarrierText {
+            title: localized(&barrier.title),
+            text: low_subjects(barrier),
+            remedy: barrier_remedy(now.framework, barrier, ranked),
             question: ranked
                 .iter()
                 .map(|it| &it.question.id)
-                .find(|id| it.questions.contains(id))
+                .find(|id| barrier.questions.contains(id))
                 .cloned(),
         })
         .collect()
@@ -195,13 +195,13 @@ pub(super) fn compare_with_peers(
 ) -> (Vec<PeerComparison>, Vec<String>) {
     let mut sources: Vec<String> = Vec::new();
     let mut comparisons: Vec<PeerComparison> = Vec::new();
-    for it in &now.framework.pack().benchmarks {
-        let Some((subject, own)) = own_value(now, ranked, it) else { continue };
-        let source = name_source(it);
+    for benchmark in &now.framework.pack().benchmarks {
+        let Some((subject, own)) = own_value(now, ranked, benchmark) else { continue };
+        let source = name_source(benchmark);
         let index = sources.iter().position(|it| *it == source).unwrap_or(sources.len());
         sources.extend((index == sources.len()).then_some(source));
-        let text = now.framework.localized(&it.text);
-        let value = peer_value(it);
+        let text = now.framework.localized(&benchmark.text);
+        let value = peer_value(benchmark);
         let figure = format!("{text}: {value} [{}]", index + 1).replace(" %", "\u{a0}%");
         match comparisons.iter_mut().find(|it| it.subject == subject) {
             Some(comparison) => comparison.figures.push(figure),
@@ -232,16 +232,16 @@ pub(super) fn peer_value(it: &BenchmarkFigure) -> String {
 fn own_value(
     now: ScoredReview<'_>,
     ranked: &[QuestionStanding<'_>],
-    it: &BenchmarkFigure,
+    benchmark: &BenchmarkFigure,
 ) -> Option<(String, String)> {
-    let node = it.node.as_ref().and_then(|it| now.framework.node(it));
+    let node = benchmark.node.as_ref().and_then(|it| now.framework.node(it));
     if let Some(question) = node.filter(|it| it.is_question()) {
         let level = find_standing(ranked, &question.id).map(|it| findings::reached_label(now, it));
         let own = level.or_else(|| open_figure(now.outcome, question))?;
         return Some((now.framework.short_title(question).to_owned(), own));
     }
-    let mut measures = now.outcome.measures.iter().filter(|measure| measure.node == it.node);
-    let measure = measures.find(|measure| Some(&measure.measure) == it.measure.as_ref())?;
+    let mut measures = now.outcome.measures.iter().filter(|measure| measure.node == benchmark.node);
+    let measure = measures.find(|measure| Some(&measure.measure) == benchmark.measure.as_ref())?;
     let subject = node.map_or(measure.title.as_str(), |it| now.framework.short_title(it));
     Some((subject.to_owned(), labels::format_rounded_down(measure.value.as_ref()?)))
 }

@@ -289,10 +289,10 @@ fn rating_or_figure(scored: ScoredReview<'_>, question: &Node) -> Option<String>
 /// Returns the published figures for `node`, or for the overall score, by their sources.
 pub(super) fn list_figures(now: ScoredReview<'_>, node: Option<&NodeId>) -> Vec<PublishedFigures> {
     let mut all: Vec<PublishedFigures> = Vec::new();
-    for it in now.framework.pack().benchmarks.iter().filter(|it| it.node.as_ref() == node) {
-        let source = context::name_source(it);
-        let value = context::peer_value(it).replace(' ', "\u{a0}");
-        let figure = format!("{}: {value}", now.framework.localized(&it.text));
+    for benchmark in now.framework.pack().benchmarks.iter().filter(|it| it.node.as_ref() == node) {
+        let source = context::name_source(benchmark);
+        let value = context::peer_value(benchmark).replace(' ', "\u{a0}");
+        let figure = format!("{}: {value}", now.framework.localized(&benchmark.text));
         match all.iter_mut().find(|it| it.source == source) {
             Some(known) => known.figures.push(figure),
             None => all.push(PublishedFigures { figures: vec![figure], source }),

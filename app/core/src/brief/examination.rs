@@ -188,7 +188,7 @@ pub(super) fn describe_reliance(source: &BriefSource<'_>) -> Option<Statement> {
         }
     }
     // A headline that counts or scores can be raised within one tier.
-    let score = |it: &ReviewOutcome| it.overall().and_then(|it| it.value.clone());
+    let score = |scored: &ReviewOutcome| scored.overall().and_then(|it| it.value.clone());
     let is_raised = other.is_none() || score(&without) < score(outcome);
     (!framework.has_tier_headline() && is_raised && other.as_ref() != Some(&stated))
         .then_some(Statement::RaisedByJudgements(other))

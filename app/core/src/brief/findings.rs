@@ -148,19 +148,19 @@ pub(super) fn describe_gaps(
 ) -> Vec<GapAdvice> {
     let framework = source.now.framework;
     let since = source.before.as_ref().map(|it| it.previous.day);
-    let describe = |it: &QuestionStanding<'_>| {
-        let is_about = |action: &Action| action.node.as_ref() == Some(&it.question.id);
+    let describe = |standing: &QuestionStanding<'_>| {
+        let is_about = |action: &Action| action.node.as_ref() == Some(&standing.question.id);
         GapAdvice {
-            question: it.question.id.clone(),
-            subject: labels::question_subject(framework, it.question),
-            dimension: it.dimension.title.clone(),
-            severity: it.severity().unwrap_or(Severity::Low),
-            now: reached_label(source.now, it),
-            next: level_label(framework, it, it.next_level()),
-            target: source_numbers::describe_target(source.now.review, &it.question.id)
-                .unwrap_or_else(|| level_label(framework, it, it.target())),
-            position: it.position(),
-            advice: next_step(framework, it),
+            question: standing.question.id.clone(),
+            subject: labels::question_subject(framework, standing.question),
+            dimension: standing.dimension.title.clone(),
+            severity: standing.severity().unwrap_or(Severity::Low),
+            now: reached_label(source.now, standing),
+            next: level_label(framework, standing, standing.next_level()),
+            target: source_numbers::describe_target(source.now.review, &standing.question.id)
+                .unwrap_or_else(|| level_label(framework, standing, standing.target())),
+            position: standing.position(),
+            advice: next_step(framework, standing),
             planned: action_titles(source, |it| is_about(it) && !it.is_closed()),
             done: action_titles(source, |it| is_about(it) && is_done_since(it, since)),
         }
@@ -171,11 +171,12 @@ pub(super) fn describe_gaps(
 /// Returns the number of `level` and of the highest one, on a scale of maturity. Its labels mean little alone.
 pub(super) fn level_numbers(
     framework: &Framework,
-    it: &QuestionStanding<'_>,
+    standing: &QuestionStanding<'_>,
     level: Option<&ScaleOption>,
 ) -> Option<(usize, usize)> {
-    let scale =
-        framework.scale_of(it.question).filter(|it| it.levels().all(|it| it.met.is_none()))?;
+    let scale = framework
+        .scale_of(standing.question)
+        .filter(|scale| scale.levels().all(|it| it.met.is_none()))?;
     Some((scale.level_number(&level?.id)?, scale.numbered_levels().last()?.0))
 }
 
@@ -202,8 +203,8 @@ pub(super) fn find_strengths(
     let subjects = weak.flat_map(|it| &it.questions).filter_map(|it| find_standing(ranked, it));
     let floor = subjects.map(QuestionStanding::height).max().flatten();
     let has_checks = ranked.iter().any(|it| now.review.check_of(&it.question.id).is_some());
-    let describe = |it: &QuestionStanding<'_>| {
-        let id = &it.question.id;
+    let describe = |standing: &QuestionStanding<'_>| {
+        let id = &standing.question.id;
         let outcome = now.outcome.questions.get(id)?;
         if now.review.is_mostly_unknown(id) || source.judgements.contains(id) {
             return None;
@@ -219,19 +220,24 @@ pub(super) fn find_strengths(
         }
         let is_unproven = outcome.how.notes.contains(&ValueNote::Unproven);
         let has_finding = unresolved.clone().any(|finding| finding.questions.contains(id));
-        if it.height() <= floor || has_finding || is_unproven || now.review.is_disputed(it) {
+        if standing.height() <= floor
+            || has_finding
+            || is_unproven
+            || now.review.is_disputed(standing)
+        {
             return None;
         }
         let title = match now.review.settings.judged(&JudgementKey::Strength(id.clone())) {
             Some(JudgementValue::Text(text)) => text.as_str(),
             Some(_) => return None,
-            None => Some(now.framework.short_title(it.question)).filter(|it| is_short_title(it))?,
+            None => Some(now.framework.short_title(standing.question))
+                .filter(|it| is_short_title(it))?,
         };
         let is_checked = now.review.check_of(id).is_some();
         Some(Strength {
             question: id.clone(),
             title: title.to_owned(),
-            level: describe_level(now, it),
+            level: describe_level(now, standing),
             is_checked,
             lacks_check: has_checks && !is_checked,
         })

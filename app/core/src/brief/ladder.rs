@@ -56,19 +56,22 @@ fn unmet(rung: &RungOutcome) -> impl Iterator<Item = &ConditionOutcome> {
 }
 
 /// Returns the short titles of the dimensions or groups that are below the limit of a condition.
-pub(super) fn titles_below<'a>(framework: &'a Framework, it: &'a ConditionOutcome) -> Vec<&'a str> {
+pub(super) fn titles_below<'a>(
+    framework: &'a Framework,
+    condition: &'a ConditionOutcome,
+) -> Vec<&'a str> {
     let nodes = framework.nodes();
     let title = |place: &'a str| {
         let node = nodes.iter().find(|it| it.reference == place || it.id.as_str() == place);
         node.map_or(place, |it| framework.short_title(it))
     };
-    places_below(it).into_iter().map(title).collect()
+    places_below(condition).into_iter().map(title).collect()
 }
 
 /// Returns the same as scoring names them, which may be by reference.
-fn places_below(it: &ConditionOutcome) -> Vec<&str> {
+fn places_below(condition: &ConditionOutcome) -> Vec<&str> {
     let lists =
-        it.detail.0.iter().filter_map(|it| {
+        condition.detail.0.iter().filter_map(|it| {
             if let Clause::Below { places, .. } = it { Some(places) } else { None }
         });
     lists.flatten().map(|(place, _)| place.as_str()).collect()

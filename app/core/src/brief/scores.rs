@@ -334,8 +334,8 @@ impl ScoreReader<'_> {
             title: self.row_title(node, main),
             texts: values
                 .each_ref()
-                .map(|it| it.as_ref().map(|it| format.with_unit(it)).unwrap_or_default()),
-            shown: values.each_ref().map(|it| it.as_ref().map(|it| format.rounded(it))),
+                .map(|value| value.as_ref().map(|it| format.with_unit(it)).unwrap_or_default()),
+            shown: values.each_ref().map(|value| value.as_ref().map(|it| format.rounded(it))),
             values,
             change: change.unwrap_or_default(),
             is_rise_borrowed,

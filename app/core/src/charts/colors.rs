@@ -38,8 +38,8 @@ impl Color {
     }
 
     fn luminance(self) -> f32 {
-        let linear = |it: u8| {
-            let it = f32::from(it) / 255.0;
+        let linear = |channel: u8| {
+            let it = f32::from(channel) / 255.0;
             if it <= 0.040_45 { it / 12.92 } else { ((it + 0.055) / 1.055).powf(2.4) }
         };
         0.2126 * linear(self.red) + 0.7152 * linear(self.green) + 0.0722 * linear(self.blue)

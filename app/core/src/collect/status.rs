@@ -89,7 +89,7 @@ impl<'a> ReviewStatus<'a> {
         let workspace = &synced.workspace;
         let person = |lane| RespondentStatus::new(synced, framework, review, lane);
         let mut people: Vec<_> = review.lanes.values().map(person).collect();
-        people.sort_by_key(|it| workspace.members.get(&it.member).map(|it| it.seniority));
+        people.sort_by_key(|person| workspace.members.get(&person.member).map(|it| it.seniority));
         Self {
             review: ReviewSummary::new(workspace, review, local_time::local_day(now)),
             people,

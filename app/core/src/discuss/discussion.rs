@@ -128,7 +128,8 @@ fn is_from_interviews(review: &Review, question: &NodeId) -> bool {
     let mut answers =
         others.filter_map(|it| it.counted.get(question)?.now.answer.as_ref()).peekable();
     answers.peek().is_some()
-        && answers.all(|it| it.recording.is_some_and(|it| it.route == AnswerRoute::Interview))
+        && answers
+            .all(|answer| answer.recording.is_some_and(|it| it.route == AnswerRoute::Interview))
 }
 
 /// Says why `question` is on the agenda. It isn't called unanswered while its answers may wait to be accepted.

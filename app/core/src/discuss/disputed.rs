@@ -63,13 +63,13 @@ impl<'a> DisputedQuestion<'a> {
         let others = several.map(|it| &it.question).filter(|it| place(it).is_none());
         for id in agenda.iter().map(|(id, _)| *id).chain(others) {
             all.extend(
-                Self::new(workspace, framework, review, id).map(|it| Self {
+                Self::new(workspace, framework, review, id).map(|disputed| Self {
                     is_on_agenda: place(id).is_some(),
                     stake: stakes.get(id).copied(),
                     reason: stakes
                         .get(id)
                         .map(|it| discussion::describe_reason(workspace, review, id, *it)),
-                    ..it
+                    ..disputed
                 }),
             );
         }

@@ -90,7 +90,9 @@ pub fn kind_of_content(start: &[u8]) -> Option<FileKind> {
 fn find_backup(path: &Path) -> Option<&Path> {
     let is_root = |folder: &Path| {
         let id = folder.file_name().and_then(|it| it.to_str()?.strip_prefix(ROOT_PREFIX));
-        id.is_some_and(|it| it.len() == 8 && it.bytes().all(|it| it.is_ascii_hexdigit()))
+        id.is_some_and(|digits| {
+            digits.len() == 8 && digits.bytes().all(|it| it.is_ascii_hexdigit())
+        })
     };
     if fs::read_dir(path).into_iter().flatten().flatten().any(|it| is_root(&it.path())) {
         return Some(path);

@@ -264,8 +264,8 @@ impl TableImport {
         );
         if self.order.is_empty() {
             let mut order: Vec<usize> = (0..self.reading.table.headings.len()).collect();
-            order.sort_by_key(|it| {
-                self.meaning_of(*it).map_or((true, true), |it| {
+            order.sort_by_key(|column| {
+                self.meaning_of(*column).map_or((true, true), |it| {
                     (false, matches!(it, ColumnMeaning::Dimension | ColumnMeaning::Guidance))
                 })
             });

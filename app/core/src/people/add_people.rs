@@ -136,10 +136,9 @@ impl AddPeople {
     /// Adds `guests`. `renames` replace the placeholders of the first start, which the guests would otherwise read.
     pub fn new(workspace: &Workspace, guests: AddGuests, renames: Vec<Rename>) -> Self {
         let took_part = |member: MemberId| {
-            workspace
-                .reviews
-                .values()
-                .any(|it| it.is_unread() || it.respondents().iter().any(|it| it.member == member))
+            workspace.reviews.values().any(|earlier| {
+                earlier.is_unread() || earlier.respondents().iter().any(|it| it.member == member)
+            })
         };
         let was_guest = |name: &&str| {
             workspace.members.values().any(|it| {

@@ -116,7 +116,7 @@ impl CrosswalkReading {
             return None;
         }
         let asked: BTreeSet<&NodeId> = review.questions(own).iter().map(|it| &it.id).collect();
-        links.retain(|it| questions_below(it.node).iter().any(|it| asked.contains(&it.id)));
+        links.retain(|link| questions_below(link.node).iter().any(|it| asked.contains(&it.id)));
         let mut sources: Vec<&str> = Vec::new();
         for source in links.iter().flat_map(|it| &it.sources) {
             if !sources.contains(source) {
@@ -212,16 +212,16 @@ struct AnswerReader<'a> {
 }
 
 impl AnswerReader<'_> {
-    fn read_category(&self, it: &RelatedCategory<'_>) -> CategoryReading {
+    fn read_category(&self, category: &RelatedCategory<'_>) -> CategoryReading {
         let mut answers = Vec::new();
-        for link in &it.links {
+        for link in &category.links {
             let questions = questions_below(link.node).into_iter();
             let asked = questions.filter(|it| self.asked.contains(&it.id));
             answers.extend(asked.map(|it| self.read_answer(link, it)));
         }
-        let untouched = it.unrelated.iter().map(|it| short_name(self.other, it)).collect();
-        let title = labels::question_subject(self.other, it.category);
-        CategoryReading { id: it.category.id.clone(), title, answers, untouched }
+        let untouched = category.unrelated.iter().map(|it| short_name(self.other, it)).collect();
+        let title = labels::question_subject(self.other, category.category);
+        CategoryReading { id: category.category.id.clone(), title, answers, untouched }
     }
 
     fn read_answer(&self, link: &CrosswalkLink<'_>, question: &Node) -> RelatedAnswer {
@@ -277,18 +277,22 @@ impl AnswerReader<'_> {
     }
 
     /// Describes an answer with its level, origin and evidence.
-    fn describe_answer(&self, question: &Node, it: &RelatedAnswer, origin: String) -> String {
-        let level = it.level.as_ref().map(|it| self.describe_level(question, it));
+    fn describe_answer(&self, question: &Node, related: &RelatedAnswer, origin: String) -> String {
+        let level = related.level.as_ref().map(|it| self.describe_level(question, it));
         let mut parts: Vec<String> = level.into_iter().chain([origin]).collect();
-        if it.respondents > 0 {
-            parts.push(tr!("results-as-documented", n = it.documented, of = it.respondents));
+        if related.respondents > 0 {
+            parts.push(tr!(
+                "results-as-documented",
+                n = related.documented,
+                of = related.respondents
+            ));
         }
-        if !it.evidence.is_empty() {
+        if !related.evidence.is_empty() {
             let with_level = |it: &AnswerEvidence| match it.level {
                 Some(level) => format!("{} ({})", it.name, tr!("labels-level", n = level)),
                 None => it.name.clone(),
             };
-            let names: Vec<String> = it.evidence.iter().map(with_level).collect();
+            let names: Vec<String> = related.evidence.iter().map(with_level).collect();
             parts.push(tr!("results-as-evidence", names = names.join(", ")));
         }
         parts.retain(|it| !it.is_empty());

@@ -189,17 +189,17 @@ impl ExportSource<'_> {
     }
 }
 
-fn finding(it: &BriefFinding) -> ExportedValue {
+fn finding(finding: &BriefFinding) -> ExportedValue {
     Map(fields([
-        ("number", Number(it.number)),
-        ("state", keyword(&it.state)),
-        ("severity", keyword(&it.severity)),
-        ("questions", List(it.questions.iter().map(|it| text(it.as_str())).collect())),
-        ("title", text(&it.title)),
-        ("observation", text(&it.statement())),
-        ("consequence", text(&it.consequence)),
-        ("next_step", text(&it.next_step)),
-        ("response", text(&it.response)),
+        ("number", Number(finding.number)),
+        ("state", keyword(&finding.state)),
+        ("severity", keyword(&finding.severity)),
+        ("questions", List(finding.questions.iter().map(|it| text(it.as_str())).collect())),
+        ("title", text(&finding.title)),
+        ("observation", text(&finding.statement())),
+        ("consequence", text(&finding.consequence)),
+        ("next_step", text(&finding.next_step)),
+        ("response", text(&finding.response)),
     ]))
 }
 

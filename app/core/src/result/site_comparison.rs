@@ -39,7 +39,8 @@ fn reviews_by_site<'a>(
     workspace: &'a Workspace,
     review: &'a Review,
 ) -> Vec<(String, Option<&'a Review>)> {
-    let edition = |it: &Review| workspace.assessments.get(&it.assessment).map(|it| it.framework);
+    let edition =
+        |review: &Review| workspace.assessments.get(&review.assessment).map(|it| it.framework);
     let choose = |last: &'a Review| {
         let chosen = if workspace.review_series(last).iter().any(|it| it.id == review.id) {
             review.shareable().ok().filter(|it| it.result.is_some())

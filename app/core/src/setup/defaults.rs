@@ -231,7 +231,7 @@ pub fn framework_of<'a>(
 pub fn abandoned_review(workspace: &Workspace, new: &Review) -> Option<ReviewId> {
     let first = workspace.reviews.values().find(|it| it.id != new.id)?;
     let is_untouched = || first.lanes.values().all(|it| it.answers.is_empty());
-    let framework = |it: &Review| workspace.framework_of(it).map(|it| &it.pack().id);
+    let framework = |review: &Review| workspace.framework_of(review).map(|it| &it.pack().id);
     let is_replaced = workspace.reviews.len() == 2 && framework(first) != framework(new);
     (workspace.is_alone() && is_replaced && is_untouched() && first.state == ReviewState::Open)
         .then_some(first.id)

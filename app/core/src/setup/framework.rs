@@ -113,12 +113,12 @@ impl<'a> QuestionView<'a> {
     fn new(framework: &'a Framework, dimension: &'a Node, question: &'a Node) -> Self {
         let mut levels = Vec::new();
         if let Some(scale) = framework.scale_of(question) {
-            levels.extend(scale.options.iter().map(|it| LevelView {
-                level: scale.level_number(&it.id),
-                id: &it.id,
-                label: framework.localized(&it.label),
-                value: it.value.as_ref(),
-                anchor: question.anchors.get(&it.id).map(|it| framework.localized(it)),
+            levels.extend(scale.options.iter().map(|option| LevelView {
+                level: scale.level_number(&option.id),
+                id: &option.id,
+                label: framework.localized(&option.label),
+                value: option.value.as_ref(),
+                anchor: question.anchors.get(&option.id).map(|it| framework.localized(it)),
             }));
         }
         let number = question

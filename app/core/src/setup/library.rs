@@ -143,7 +143,7 @@ fn read_matching(roots: &[PathBuf], is_wanted: impl Fn(&str) -> bool) -> Framewo
     let mut library = FrameworkLibrary::default();
     let own_folder = roots.last().map(|it| library_folder(it));
     let has_wanted_name =
-        |it: &PathBuf| it.file_name().is_some_and(|it| is_wanted(&it.to_string_lossy()));
+        |path: &PathBuf| path.file_name().is_some_and(|it| is_wanted(&it.to_string_lossy()));
     for path in
         files_in(roots, FRAMEWORK_EXTENSION).into_iter().filter(has_wanted_name).take(MAX_FILES)
     {
@@ -162,7 +162,7 @@ fn files_in(roots: &[PathBuf], extension: &str) -> Vec<PathBuf> {
     let folders = roots.iter().filter_map(|it| fs::read_dir(library_folder(it)).ok());
     let paths = folders.flatten().filter_map(|it| Some(it.ok()?.path()));
     let mut paths: Vec<PathBuf> =
-        paths.filter(|it| it.extension().is_some_and(|it| it == extension)).collect();
+        paths.filter(|path| path.extension().is_some_and(|it| it == extension)).collect();
     paths.sort();
     paths
 }

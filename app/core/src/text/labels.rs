@@ -68,13 +68,13 @@ pub fn unlisted_conflicts(workspace: &Workspace) -> Vec<String> {
     let hidden = hidden.map(|(review, member)| {
         tr!("conflicts-hidden", name = name(member), title = title(review))
     });
-    let fixed = workspace.fixed_conflicts().into_iter().filter_map(|it| {
-        let framework = workspace.framework_of(workspace.reviews.get(&it.review)?)?;
-        let questions = it.questions.iter().map(|it| question_name(framework, it));
+    let fixed = workspace.fixed_conflicts().into_iter().filter_map(|conflict| {
+        let framework = workspace.framework_of(workspace.reviews.get(&conflict.review)?)?;
+        let questions = conflict.questions.iter().map(|it| question_name(framework, it));
         Some(tr!(
             "conflicts-fixed",
-            name = name(it.member),
-            title = title(it.review),
+            name = name(conflict.member),
+            title = title(conflict.review),
             questions = questions.collect::<Vec<_>>().join(", ")
         ))
     });
@@ -142,8 +142,8 @@ pub fn respondent_name(
     answer: Option<&Answer>,
 ) -> String {
     let name = lane_name(workspace, review, member);
-    let Some(it) = answer.and_then(|it| it.recording) else { return name };
-    format!("{name} ({})", recording::describe_in_full(it, &|it| member_name(workspace, it)))
+    let Some(recorded) = answer.and_then(|it| it.recording) else { return name };
+    format!("{name} ({})", recording::describe_in_full(recorded, &|it| member_name(workspace, it)))
 }
 
 /// Returns all members, in the order they joined.
@@ -569,15 +569,20 @@ pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
             | JudgementValue::FindingNumbers(_)
             | JudgementValue::Questions(_),
         ) => String::new(),
-        Some(JudgementValue::Finding(it)) => {
-            let texts =
-                [it.title.as_str(), &it.observation, &it.consequence, &it.next_step, &it.response];
-            let status = match it.status {
+        Some(JudgementValue::Finding(finding)) => {
+            let texts = [
+                finding.title.as_str(),
+                &finding.observation,
+                &finding.consequence,
+                &finding.next_step,
+                &finding.response,
+            ];
+            let status = match finding.status {
                 Some(FindingStatus::Resolved) => tr!("brief-state-resolved"),
                 Some(FindingStatus::RiskAccepted) => tr!("brief-state-accepted"),
                 Some(FindingStatus::Open) | None => "",
             };
-            let parts = it.severity.map(severity).into_iter().chain([status]).chain(texts);
+            let parts = finding.severity.map(severity).into_iter().chain([status]).chain(texts);
             parts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" · ")
         }
         Some(JudgementValue::Origin(it)) => it.workspace.clone(),
@@ -607,21 +612,21 @@ pub fn question_search_text(framework: &Framework, question: &Node) -> String {
 /// Returns the value of a field of an action as text; “nothing” if it is empty.
 pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &ActionEntry) -> String {
     let text = match entry {
-        ActionEntry::Title(it) | ActionEntry::Description(it) => {
-            Some(it.clone()).filter(|it| !it.is_empty())
+        ActionEntry::Title(words) | ActionEntry::Description(words) => {
+            Some(words.clone()).filter(|it| !it.is_empty())
         }
-        ActionEntry::Origin(it) => it.as_ref().map(|it| describe_origin(framework, it)),
-        ActionEntry::Review(it) => it.map(|id| {
+        ActionEntry::Origin(origin) => origin.as_ref().map(|it| describe_origin(framework, it)),
+        ActionEntry::Review(review) => review.map(|id| {
             let found = workspace.reviews.get(&id);
             found.map_or_else(|| id.short(), |it| it.title.clone())
         }),
-        ActionEntry::Node(it) => it.as_ref().map(|it| node_title(framework, it)),
-        ActionEntry::Owner(it) => it.as_ref().map(|it| action_owner(workspace, it)),
-        ActionEntry::Finding(it) => {
-            it.as_ref().map(|it| describe_addressed(workspace, framework, it))
+        ActionEntry::Node(node) => node.as_ref().map(|it| node_title(framework, it)),
+        ActionEntry::Owner(owner) => owner.as_ref().map(|it| action_owner(workspace, it)),
+        ActionEntry::Finding(finding) => {
+            finding.as_ref().map(|it| describe_addressed(workspace, framework, it))
         }
         ActionEntry::Cost(it) => it.as_ref().map(super::money::format_money),
-        ActionEntry::Routine(it) => it.as_ref().map(|it| rhythm(it.months)),
+        ActionEntry::Routine(routine) => routine.as_ref().map(|it| rhythm(it.months)),
         ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
             it.map(format_day)
         }
@@ -640,8 +645,8 @@ fn describe_addressed(
     framework: &Framework,
     link: &AddressedFinding,
 ) -> String {
-    let is_listed = |it: &&Arc<Review>| {
-        workspace.framework_of(it).is_some_and(|it| it.hash() == framework.hash())
+    let is_listed = |review: &&Arc<Review>| {
+        workspace.framework_of(review).is_some_and(|it| it.hash() == framework.hash())
     };
     let find = |it: &Arc<Review>| workspace.findings(it).get(&link.id).cloned();
     let mut reviews: Vec<_> = workspace.reviews.values().filter(is_listed).collect();
@@ -737,7 +742,7 @@ pub fn later_targets(framework: &Framework, review: &Review) -> Option<String> {
     let mut nodes: BTreeSet<&NodeId> = at_closing.keys().chain(current.keys()).collect();
     nodes.retain(|it| at_closing.get(*it) != current.get(*it));
     let sentences = nodes.into_iter().map(|id| {
-        let describe = |it: Option<&TargetLevel>| match it {
+        let describe = |target: Option<&TargetLevel>| match target {
             Some(it) => target_level(framework, id, it),
             None => tr!("labels-target-none").to_owned(),
         };

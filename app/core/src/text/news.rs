@@ -140,8 +140,8 @@ fn describe_changed_result(
     if !was_final || review.result.is_none() || old.fingerprint == review.fingerprint {
         return None;
     }
-    let tier = |it: &Review| {
-        let tier = it.result.as_ref().and_then(|it| it.tier.as_ref());
+    let tier = |review: &Review| {
+        let tier = review.result.as_ref().and_then(|it| it.tier.as_ref());
         tier.map_or_else(|| tr!("results-no-tier").to_owned(), |it| it.name.clone())
     };
     let title = &review.title;

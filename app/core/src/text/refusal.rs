@@ -322,8 +322,8 @@ fn answer_part_name(it: AnswerPart) -> &'static str {
     }
 }
 
-fn describe_setting_error(it: &SettingError) -> String {
-    match it {
+fn describe_setting_error(err: &SettingError) -> String {
+    match err {
         SettingError::NoNode(id) => tr!("explain-setting-no-node", place = id.as_str()),
         SettingError::NoTargetLevel { node, target_level, known } => {
             tr!(

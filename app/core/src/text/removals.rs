@@ -49,7 +49,8 @@ pub fn describe_claim(claim: &Claim) -> String {
 }
 
 pub(crate) fn caution_follow(workspace: &Workspace, op: EnvelopeId) -> Advice {
-    let claim = workspace.dispute().and_then(|it| it.claims.iter().find(|it| it.op == op));
+    let claim =
+        workspace.dispute().and_then(|dispute| dispute.claims.iter().find(|it| it.op == op));
     Advice::new(
         tr!("removals-follows", what = claim.map(describe_claim).unwrap_or_default()),
         tr!("removals-follows-means"),

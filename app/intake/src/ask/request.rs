@@ -26,9 +26,9 @@ pub const MAX_IN_TEXT: usize = 20;
 
 /// Returns a name as it is said: `Ben Adler` for `Adler, Ben` from an address book.
 pub(crate) fn spoken_name(name: &str) -> String {
-    let is_name = |it: &str| {
-        it.chars().skip(1).any(char::is_lowercase)
-            && it.chars().all(|it| it.is_alphabetic() || " -'’".contains(it))
+    let is_name = |word: &str| {
+        word.chars().skip(1).any(char::is_lowercase)
+            && word.chars().all(|it| it.is_alphabetic() || " -'’".contains(it))
     };
     match name.split_once(", ") {
         // `Ben Adler, Finance` is in the right order already.

@@ -68,15 +68,15 @@ impl ReadingBudget {
     /// Charges what was read. Many cells of a small workbook can share a long text, and one line can have many answers.
     pub(crate) fn spend_on_result(&mut self, response: &ReceivedResponse) -> bool {
         let answers = response.answers.iter().map(|answer| {
-            let it = &answer.entry;
-            let value = match &it.value {
+            let entry = &answer.entry;
+            let value = match &entry.value {
                 Some(AnswerValue::Text(text) | AnswerValue::NotApplicable { reason: text }) => {
                     text.len()
                 }
                 Some(_) | None => 0,
             };
-            let evidence = it.evidence.iter().flatten().map(|it| it.stored_text().len());
-            value + it.note.as_ref().map_or(0, String::len) + evidence.sum::<usize>()
+            let evidence = entry.evidence.iter().flatten().map(|it| it.stored_text().len());
+            value + entry.note.as_ref().map_or(0, String::len) + evidence.sum::<usize>()
         });
         self.spend(
             answers

@@ -771,9 +771,9 @@ impl ResponseReader<'_> {
         }
         let Some(title) = &sheet.review else { return };
         let workspace = self.context.workspace;
-        let is_meant = |it: &&Arc<Review>| {
-            let hash = workspace.framework_of(it).map(|it| it.hash());
-            it.title == *title && hash == Some(framework.hash())
+        let is_meant = |candidate: &&Arc<Review>| {
+            let hash = workspace.framework_of(candidate).map(|it| it.hash());
+            candidate.title == *title && hash == Some(framework.hash())
         };
         match workspace.reviews.values().find(is_meant) {
             Some(review) => (response.review, response.is_review_named) = (review.id, true),

@@ -119,8 +119,8 @@ pub(crate) fn list_candidates(
 /// Returns whether `text` has the form of an e-mail address: no spaces, and one `@` with text on both sides.
 pub fn is_address(text: &str) -> bool {
     let text = text.trim();
-    let is_part = |it: &str| {
-        !it.is_empty() && !it.contains(|it: char| it.is_whitespace() || "<>,;\"".contains(it))
+    let is_part = |part: &str| {
+        !part.is_empty() && !part.contains(|it: char| it.is_whitespace() || "<>,;\"".contains(it))
     };
     text.split_once('@')
         .is_some_and(|(user, host)| is_part(user) && is_part(host) && !host.contains('@'))

@@ -20,7 +20,8 @@ pub(super) fn compose_applicability(facts: &ReportFacts) -> Vec<Block> {
 /// Returns the statement, which has no words of a respondent; `None` if the framework has none, or there is no result.
 fn applicability_table(facts: &ReportFacts) -> Option<Table> {
     let framework = &facts.full_framework;
-    let is_group = |it: &CountedValue| framework.node(&it.id).is_some_and(|it| !it.is_question());
+    let is_group =
+        |value: &CountedValue| framework.node(&value.id).is_some_and(|it| !it.is_question());
     if !framework.pack().statement_of_applicability || facts.values.iter().any(is_group) {
         return None;
     }

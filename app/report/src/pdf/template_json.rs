@@ -29,10 +29,10 @@ pub(super) fn template_data(
     let mut sections: Vec<Value> = document
         .sections
         .iter()
-        .map(|it| {
-            let blocks: Vec<Value> = it.blocks.iter().map(|it| writer.block(it)).collect();
-            let gauge = it.gauge.clone().map(|it| writer.block(&Block::Chart(it)));
-            json!({ "title": writer.text(&it.heading), "gauge": gauge, "blocks": blocks })
+        .map(|section| {
+            let blocks: Vec<Value> = section.blocks.iter().map(|it| writer.block(it)).collect();
+            let gauge = section.gauge.clone().map(|it| writer.block(&Block::Chart(it)));
+            json!({ "title": writer.text(&section.heading), "gauge": gauge, "blocks": blocks })
         })
         .collect();
     let mut out = json!({

@@ -50,21 +50,21 @@ pub(crate) struct ActionChange {
 
 impl RecordedAction {
     pub(super) fn new(source: ReportSource<'_>, action: &Action, day: Date) -> Self {
-        let value = |it: &AuthoredEntry| FieldValue {
-            text: describe_entry(source, &it.entry),
-            by: it.by.map_or_else(String::new, |it| source.name_of(it)),
-            at: it.at,
+        let value = |authored: &AuthoredEntry| FieldValue {
+            text: describe_entry(source, &authored.entry),
+            by: authored.by.map_or_else(String::new, |it| source.name_of(it)),
+            at: authored.at,
         };
-        let change = |it: &ActionStep| ActionChange {
-            field: it.written.entry.field(),
-            value: value(&it.written),
-            before: it.before.iter().map(|it| describe_entry(source, it)).collect(),
-            is_current: it.is_current,
+        let change = |step: &ActionStep| ActionChange {
+            field: step.written.entry.field(),
+            value: value(&step.written),
+            before: step.before.iter().map(|it| describe_entry(source, it)).collect(),
+            is_current: step.is_current,
         };
-        let comment = |it: &ActionComment| CommentFacts {
-            by: it.by.map_or_else(String::new, |it| source.name_of(it)),
-            at: it.at,
-            text: it.text.clone(),
+        let comment = |comment: &ActionComment| CommentFacts {
+            by: comment.by.map_or_else(String::new, |it| source.name_of(it)),
+            at: comment.at,
+            text: comment.text.clone(),
         };
         let conflicts =
             action.conflicts.iter().map(|(field, all)| (*field, all.iter().map(value).collect()));

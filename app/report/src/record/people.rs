@@ -103,7 +103,7 @@ fn person_facts(source: ReportSource<'_>, member: &Member) -> PersonFacts {
         guest: member.guest,
         devices: member.own_devices().map(device_facts).collect(),
         marked_devices: marks
-            .map(|it| marked_devices::describe_admission(it, &|it| source.name_of(it)))
+            .map(|mark| marked_devices::describe_admission(mark, &|it| source.name_of(it)))
             .collect(),
         joined: local_time::local_day(member.joined),
         removed: removed.map(|it| (local_time::local_day(it.at), source.name_of(it.by))),
@@ -111,7 +111,7 @@ fn person_facts(source: ReportSource<'_>, member: &Member) -> PersonFacts {
         assigned,
         submitted: lane.and_then(|it| it.submitted.as_ref()).map(|&(at, _)| at),
         answered: readable
-            .map(|it| it.counted.values().filter(|it| it.now.answer.is_some()).count()),
+            .map(|lane| lane.counted.values().filter(|it| it.now.answer.is_some()).count()),
         alarm: lane.and_then(|it| it.alarm).map(describe_alarm),
         sealed,
     }

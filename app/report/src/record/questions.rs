@@ -316,7 +316,7 @@ impl<'a> QuestionReader<'a> {
             evidence: answer.evidence.iter().map(ToString::to_string).collect(),
             recording: answer.recording.map(|it| self.recording_facts(it)),
             marked_device: mark
-                .map(|it| marked_devices::describe_origin(it, &|it| self.source.name_of(it))),
+                .map(|mark| marked_devices::describe_origin(mark, &|it| self.source.name_of(it))),
             at: version.at,
         }
     }
@@ -327,12 +327,12 @@ impl<'a> QuestionReader<'a> {
             .unwrap_or_else(|| self.source.name_of(member))
     }
 
-    fn recording_facts(&self, it: Recording) -> RecordingFacts {
+    fn recording_facts(&self, recording: Recording) -> RecordingFacts {
         RecordingFacts {
-            route: it.route,
-            by: self.source.name_of(it.by),
-            date: it.date,
-            changed_by: it.changed_by.map(|it| self.source.name_of(it)),
+            route: recording.route,
+            by: self.source.name_of(recording.by),
+            date: recording.date,
+            changed_by: recording.changed_by.map(|it| self.source.name_of(it)),
         }
     }
 

@@ -98,16 +98,16 @@ fn setting_fact<T>(
     source: ReportSource<'_>,
     describe: impl Fn(&T) -> (Vec<String>, String),
 ) -> SettingFact {
-    let stated = |it: &AuthoredSetting<T>| {
-        let (value, text) = it
+    let stated = |authored: &AuthoredSetting<T>| {
+        let (value, text) = authored
             .value
             .as_ref()
             .map_or_else(|| (Vec::new(), tr!("labels-taken-back").to_owned()), &describe);
         StatedSetting {
             value,
             text,
-            by: it.by.map_or_else(String::new, |it| source.name_of(it)),
-            at: it.at,
+            by: authored.by.map_or_else(String::new, |it| source.name_of(it)),
+            at: authored.at,
         }
     };
     SettingFact {

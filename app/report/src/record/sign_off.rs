@@ -70,15 +70,15 @@ pub(super) fn gather_signatures(source: ReportSource<'_>) -> SignOffFacts {
     };
     let name = |it: MemberId| source.name_of(it);
     let progress = sign_off.progress();
-    let approval = |(index, it): (usize, SignOffRow)| {
+    let approval = |(index, row): (usize, SignOffRow)| {
         let signature = sign_off.signatures.get(index);
         ApprovalFacts {
-            name: it.name,
-            state: it.state,
-            text: it.text,
+            name: row.name,
+            state: row.state,
+            text: row.text,
             at: signature.map(|it| it.at),
-            fingerprint: it.fingerprint,
-            note: it.note,
+            fingerprint: row.fingerprint,
+            note: row.note,
             proof: signature.map(|it| signature_proof(workspace.id, review.id, it)),
         }
     };

@@ -174,15 +174,15 @@ impl SlideArea {
     /// Fits the `texts` that aren't empty below each other. Those for which no line is left get `None`.
     fn fit<'a>(self, texts: &[SlideText<'a>]) -> Vec<(SlideText<'a>, Option<FittedText>)> {
         let mut left = self.height;
-        let fit = |it: &SlideText<'a>| {
-            let line = it.size.points() * LINE_HEIGHT;
-            left -= it.space_above * to_float(it.text.lines().count());
+        let fit = |text: &SlideText<'a>| {
+            let line = text.size.points() * LINE_HEIGHT;
+            left -= text.space_above * to_float(text.text.lines().count());
             let lines = usize::try_from(round((left / line).floor())).unwrap_or(0);
-            let font = if it.is_bold { WIDE_BOLD_FONT } else { WIDE_FONT };
-            let width = round(self.width * 100.0 / it.size.points() / font).max(200);
-            let fitted = (lines > 0).then(|| fit_text(it.text, width, lines));
+            let font = if text.is_bold { WIDE_BOLD_FONT } else { WIDE_FONT };
+            let width = round(self.width * 100.0 / text.size.points() / font).max(200);
+            let fitted = (lines > 0).then(|| fit_text(text.text, width, lines));
             left -= line * to_float(fitted.as_ref().map_or(1, |it| it.lines));
-            (*it, fitted)
+            (*text, fitted)
         };
         texts.iter().filter(|it| !it.text.is_empty()).map(fit).collect()
     }
@@ -296,17 +296,17 @@ impl<'a> Canvas<'a> {
             anchor: area.anchor,
             ..PreviewShape::new("text", self.place(area))
         };
-        for (it, fitted) in area.fit(texts) {
-            shape.paragraphs.extend(fitted.as_ref().map(|fitted| it.to_preview(&fitted.text)));
+        for (text, fitted) in area.fit(texts) {
+            shape.paragraphs.extend(fitted.as_ref().map(|fitted| text.to_preview(&fitted.text)));
             if fitted.as_ref().is_none_or(|it| it.is_shortened) {
-                self.shortened.push(it.text.to_owned());
+                self.shortened.push(text.text.to_owned());
             }
             let style = TextStyle {
-                size: Some(self.type_size(it.size.points())),
-                is_bold: it.is_bold,
-                color: Some(it.ink.to_xml()),
+                size: Some(self.type_size(text.size.points())),
+                is_bold: text.is_bold,
+                color: Some(text.ink.to_xml()),
                 align: area.align,
-                space_above: self.even_length(it.space_above) * 100 / POINT,
+                space_above: self.even_length(text.space_above) * 100 / POINT,
                 language: self.language,
             };
             xml.extend(fitted.map(|it| paragraphs(&it.text, &style)));

@@ -115,7 +115,7 @@ fn draw_score_chart(canvas: &mut Canvas<'_>, chart: &ScoreChart, start: f32) {
         labels.push((cell(0.0, titles), [Body.text(&row.title)]));
         labels.push((cell(axis.x(1.0) + 14.0, values), [Body.text(&row.value_label).bold()]));
         canvas.rule(axis.left, y, axis.width);
-        let marks = [row.now, row.before, row.target].map(|it| it.map(|it| axis.x(it)));
+        let marks = [row.now, row.before, row.target].map(|mark| mark.map(|it| axis.x(it)));
         if let [Some(now), Some(before), _] = marks {
             canvas.rect(area(now.min(before), y - 1.5, (now - before).abs(), 3.0), Ink::Accent);
         }

@@ -98,24 +98,26 @@ fn question_sheet(record: &RecordFacts) -> WorkbookSheet {
         .questions
         .iter()
         .filter(|it| !it.rating.is_empty() || it.value.is_some() || it.disagreement.is_some());
-    let rows = listed.map(|it| {
-        let [reference, title, dimension] = question_cells(it);
-        let spread = it.disagreement.as_ref();
+    let rows = listed.map(|question| {
+        let [reference, title, dimension] = question_cells(question);
+        let spread = question.disagreement.as_ref();
         let range = spread.and_then(|it| it.range.as_ref());
         let splits = spread.is_some_and(|it| it.splits_tier);
-        let value =
-            it.value.as_ref().map(|value| record.full_framework.as_level_number(&it.id, value));
+        let value = question
+            .value
+            .as_ref()
+            .map(|value| record.full_framework.as_level_number(&question.id, value));
         [
             reference,
             title,
             dimension,
             SheetCell::score(value.as_ref()),
-            SheetCell::text(&it.rating),
-            SheetCell::count(it.answers.len()),
+            SheetCell::text(&question.rating),
+            SheetCell::count(question.answers.len()),
             SheetCell::score(range.map(|(low, _)| low)),
             SheetCell::score(range.map(|(_, high)| high)),
             SheetCell::text(if splits { tr!("reports-yes") } else { "" }),
-            SheetCell::text(&it.explanation),
+            SheetCell::text(&question.explanation),
         ]
     });
     let header = [
@@ -259,9 +261,10 @@ fn finding_sheet(record: &RecordFacts) -> WorkbookSheet {
 }
 
 fn target_sheet(record: &RecordFacts) -> WorkbookSheet {
-    let rows = record.settings.targets.iter().map(|it| {
-        let at = local_time::format_minute(it.current.at);
-        [&it.title, &it.current.text, &it.current.by, &at].map(|it| SheetCell::text(it.as_str()))
+    let rows = record.settings.targets.iter().map(|target| {
+        let at = local_time::format_minute(target.current.at);
+        [&target.title, &target.current.text, &target.current.by, &at]
+            .map(|it| SheetCell::text(it.as_str()))
     });
     let later_targets = record.settings.later_targets.iter();
     let later_targets = later_targets.map(|it| [it.as_str(), "", "", ""].map(SheetCell::text));
@@ -294,9 +297,9 @@ fn comment_sheet(record: &RecordFacts) -> WorkbookSheet {
         .actions
         .iter()
         .flat_map(|it| it.comments.iter().map(move |comment| (it.facts.title.clone(), comment)));
-    let rows = about_questions.chain(about_actions).map(|(about, it)| {
-        let at = local_time::format_minute(it.at);
-        [&about, &it.text, &it.by, &at].map(|it| SheetCell::text(it.as_str()))
+    let rows = about_questions.chain(about_actions).map(|(about, comment)| {
+        let at = local_time::format_minute(comment.at);
+        [&about, &comment.text, &comment.by, &at].map(|it| SheetCell::text(it.as_str()))
     });
     let header =
         [tr!("reports-where"), tr!("reports-comment"), tr!("reports-by"), tr!("reports-when")];
@@ -321,8 +324,9 @@ fn meta_sheet(record: &RecordFacts) -> WorkbookSheet {
 }
 
 fn sign_off_sheet(record: &RecordFacts) -> WorkbookSheet {
-    let rows = record.sign_off.people.iter().map(|it| {
-        [&it.name, &it.text, &it.fingerprint, &it.note].map(|it| SheetCell::text(it.as_str()))
+    let rows = record.sign_off.people.iter().map(|person| {
+        [&person.name, &person.text, &person.fingerprint, &person.note]
+            .map(|it| SheetCell::text(it.as_str()))
     });
     let header = [
         tr!("reports-who"),

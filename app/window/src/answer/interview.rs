@@ -93,7 +93,7 @@ pub(super) fn handle_input(
             EditorField::Note
         });
     }
-    match ctx.input(|it| it.events.iter().find_map(|it| action_of_key(it, kind))) {
+    match ctx.input(|input| input.events.iter().find_map(|it| action_of_key(it, kind))) {
         // In a field, Ctrl+Enter presses the primary button.
         Some(KeyAction::NextUnanswered) if is_in_field || state.requested_field.is_some() => {}
         Some(action) => {

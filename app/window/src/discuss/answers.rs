@@ -36,12 +36,13 @@ pub(super) fn draw_levels(
     height: f32,
 ) -> Option<usize> {
     let answers = &card.comparison.answers;
-    let levels = card.levels.iter().enumerate().map(|(position, it)| {
+    let levels = card.levels.iter().enumerate().map(|(position, level)| {
         let here = answers.iter().filter(|it| it.level == Some(position));
         let people = here.map(|it| (badge(it), it.words.as_str())).collect();
-        let is_agreed = card.agreed_level.as_ref() == Some(&it.option) && chosen != Some(position);
+        let is_agreed =
+            card.agreed_level.as_ref() == Some(&level.option) && chosen != Some(position);
         let note = if is_agreed { tr!("agree-earlier-level") } else { "" };
-        ListedLevel { note, people, ..it.as_listed() }
+        ListedLevel { note, people, ..level.as_listed() }
     });
     let without_level = answers.iter().filter(|it| it.level.is_none()).map(|it| {
         let name = if it.who.name.is_empty() { tr!("compare-somebody") } else { &it.who.name };

@@ -113,10 +113,10 @@ impl Rows<'_, '_> {
         }
     }
 
-    fn draw_routine(&mut self, ui: &mut Ui, it: &PlanRoutine) {
-        let Some(action) = self.action(it.id) else { return };
+    fn draw_routine(&mut self, ui: &mut Ui, routine: &PlanRoutine) {
+        let Some(action) = self.action(routine.id) else { return };
         let today = self.view.day;
-        let id = RowId::Action(it.id);
+        let id = RowId::Action(routine.id);
         // The date of a routine moves on with every completion, which is no delay.
         let row = &PlanAction {
             first_due: None,
@@ -127,7 +127,7 @@ impl Rows<'_, '_> {
         grid::row(ui, grid::ROUTINES, &id, |ui, column| match column {
             Column::Title => {
                 ui.horizontal_top(|ui| {
-                    let name = tr!("plan-done-of", title = &it.title);
+                    let name = tr!("plan-done-of", title = &routine.title);
                     let tick = ui.add_enabled_ui(self.may_plan, |ui| cell::tick(ui, &name, false));
                     if tick.inner.clicked() {
                         opened_day = Some(today);
@@ -138,24 +138,24 @@ impl Rows<'_, '_> {
             Column::Owner => self.draw_owner(ui, row),
             Column::Due => self.draw_due(ui, row),
             Column::State => {
-                let name = format!("{}: {}", tr!("plan-last-time"), it.title);
+                let name = format!("{}: {}", tr!("plan-last-time"), routine.title);
                 let button = self.draw_button(
                     ui,
                     &name,
-                    &describe_last_time(it, today),
+                    &describe_last_time(routine, today),
                     theme::colors(ui).muted,
                 );
                 if button.is_some_and(|it| it.clicked()) {
-                    opened_day = Some(it.history.last().map_or(today, |it| it.day));
+                    opened_day = Some(routine.history.last().map_or(today, |it| it.day));
                 }
             }
-            Column::End => self.draw_interval(ui, row, it),
+            Column::End => self.draw_interval(ui, row, routine),
             Column::Menu => self.draw_fold_button(ui, &id, &row.title),
         });
         self.draw_if_unfolded(ui, &id, |rows, ui| rows.draw_action_details(ui, row));
         self.draw_problems(ui, &id);
         if let Some(day) = opened_day {
-            self.cx.page_state.page.completion = Some(CompletionForm::new(it.id, day));
+            self.cx.page_state.page.completion = Some(CompletionForm::new(routine.id, day));
         }
     }
 

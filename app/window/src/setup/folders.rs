@@ -185,9 +185,9 @@ fn describe_problem(status: &FolderStatus) -> Option<Advice> {
 /// Returns a shared folder that has stopped working, or else a folder with a notice. A slow one usually recovers by
 /// itself, and isn't returned.
 pub fn folder_to_warn_of(synced: &SyncedWorkspace) -> Option<&FolderStatus> {
-    let is_broken = |it: &&FolderStatus| {
-        it.kind == FolderKind::Shared
-            && it.problem.as_ref().is_some_and(|it| *it != FolderProblem::TooSlow)
+    let is_broken = |folder: &&FolderStatus| {
+        folder.kind == FolderKind::Shared
+            && folder.problem.as_ref().is_some_and(|it| *it != FolderProblem::TooSlow)
     };
     let mut folders = synced.sync.folders.iter();
     folders

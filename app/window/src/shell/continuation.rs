@@ -59,7 +59,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         let preview = cx.preview(&case(&name));
         dialog::scrolled(ui, |ui| match (cx.page_state.continuation.copying.error(), &preview) {
             (Some(failure), _) => feedback::failure(ui, Some(failure)),
-            (None, Ok(it)) => feedback::warnings(ui, it.doubts.iter().map(|it| it.advice.clone())),
+            (None, Ok(preview)) => {
+                feedback::warnings(ui, preview.doubts.iter().map(|it| it.advice.clone()))
+            }
             (None, Err(reason)) => {
                 text::small(ui, reason);
             }

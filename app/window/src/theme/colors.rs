@@ -317,9 +317,9 @@ mod tests {
 
     #[test]
     fn a_higher_level_has_more_contrast_to_the_page() {
-        for (name, it) in all_themes() {
+        for (name, theme) in all_themes() {
             let steps: Vec<f32> =
-                (0..5).map(|at| contrast(ramp(it, at, 5).fill, it.card)).collect();
+                (0..5).map(|at| contrast(ramp(theme, at, 5).fill, theme.card)).collect();
             assert!(steps.windows(2).all(|it| it[0] < it[1]), "{name}: {steps:?}");
         }
     }

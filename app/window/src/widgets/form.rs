@@ -145,7 +145,7 @@ pub(super) fn track_plain_enter(ui: &Ui, field: &Response) {
 }
 
 fn is_enter_pressed(ui: &Ui) -> bool {
-    ui.input(|it| it.events.iter().any(|it| enter_modifiers(it).is_some()))
+    ui.input(|input| input.events.iter().any(|it| enter_modifiers(it).is_some()))
 }
 
 fn note_enter(ui: &Ui, field: Option<Id>) {

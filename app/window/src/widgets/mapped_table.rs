@@ -142,8 +142,8 @@ pub fn ui<'a>(
     let least = view.columns.iter().map(|it| selector::width(ui, it) + theme::XL);
     let spans = spread(&state.widths, &least.collect::<Vec<_>>(), room);
     let width = spans.last().map_or(0.0, |it| it.max);
-    let pinned =
-        naming_column(view).filter(|it| spans.get(*it).is_some_and(|it| it.span() < room / 3.0));
+    let pinned = naming_column(view)
+        .filter(|column| spans.get(*column).is_some_and(|it| it.span() < room / 3.0));
     let mut area = ScrollArea::new([width > room, scrolls]).auto_shrink([false, true]);
     if std::mem::take(&mut state.reveals_cursor)
         && let Some(offset) = state.offset_for_cursor(&spans, pinned)

@@ -155,9 +155,9 @@ impl<'a> IdIndex<'a> {
         let bracketed = cell.strip_suffix(')').and_then(|it| it.rsplit('(').next());
         let requirement = first.and_then(|it| Some(it.split_once('[')?.0));
         // A part without a digit or capitals, such as the first word of a sentence, is no id.
-        let is_code = |it: &&str| {
-            it.trim_end_matches('.').contains(|it: char| !it.is_alphabetic())
-                || it.len() > 1 && !it.contains(char::is_lowercase)
+        let is_code = |word: &&str| {
+            word.trim_end_matches('.').contains(|it: char| !it.is_alphabetic())
+                || word.len() > 1 && !word.contains(char::is_lowercase)
         };
         let parts = [first, bracketed, requirement].into_iter().flatten().filter(is_code);
         let mut by_part = parts.filter_map(|it| self.find_exact(it));

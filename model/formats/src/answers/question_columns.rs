@@ -164,7 +164,7 @@ impl AnswerTable {
         let heading = self.heading(column);
         let texts = self
             .cells(column)
-            .filter(|it| it.chars().filter(|it| it.is_alphabetic()).nth(3).is_some());
+            .filter(|cell| cell.chars().filter(|it| it.is_alphabetic()).nth(3).is_some());
         LevelHeading::parse(heading).is_some_and(|it| !has_word(it.name, WORDS.not_level_text))
             && texts.count() * 2 >= self.rows.len()
     }

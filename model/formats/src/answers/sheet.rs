@@ -171,8 +171,9 @@ pub fn reading_cost(bytes: &[u8]) -> usize {
 /// Returns the texts above the table of answers, such as its title.
 pub fn read_titles(bytes: &[u8]) -> Vec<String> {
     let tables = table::read_tables(&SourceFile { path: "", bytes }).unwrap_or_default();
-    let texts_above = |it: table::SourceTable| {
-        let rows = std::iter::once(it.header).chain(it.rows.into_iter().map(|row| row.cells));
+    let texts_above = |source: table::SourceTable| {
+        let rows =
+            std::iter::once(source.header).chain(source.rows.into_iter().map(|row| row.cells));
         let rows: Vec<Vec<String>> = rows.collect();
         let end = rows.iter().position(|it| header::is_header(it))?;
         Some(rows.into_iter().take(end).flatten().filter(|it| !it.is_empty()).collect())
@@ -271,8 +272,8 @@ fn question_names<'a>(framework: &'a Framework) -> BTreeMap<&'a NodeId, &'a str>
         }
     }
     let is_unique = |it: &str| !it.is_empty() && uses.get(it) == Some(&1);
-    let name = |it: &'a Node| -> &'a str {
-        Some(it.reference.as_str()).filter(|it| is_unique(it)).unwrap_or(it.id.as_str())
+    let name = |node: &'a Node| -> &'a str {
+        Some(node.reference.as_str()).filter(|it| is_unique(it)).unwrap_or(node.id.as_str())
     };
     questions.into_iter().map(|it| (&it.id, name(it))).collect()
 }
@@ -319,7 +320,7 @@ pub fn find_option<'a>(scale: &'a Scale, text: &str) -> Option<&'a ScaleOption> 
         let level = scale.level_by_number(number)?;
         // If the label of another level contains this number, the number alone is ambiguous.
         let has_number =
-            |it: &String| LevelHeading::parse(it).is_some_and(|it| it.number == number);
+            |label: &String| LevelHeading::parse(label).is_some_and(|it| it.number == number);
         let is_ambiguous =
             |it: &ScaleOption| it.id != level.id && it.label.values().any(has_number);
         return (!scale.options.iter().any(is_ambiguous)).then_some(level);

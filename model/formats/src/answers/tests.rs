@@ -77,7 +77,8 @@ fn columns_are_found_below_titles_and_the_scale_is_asked_for() {
 #[test]
 fn another_scale_is_not_inferred_and_the_users_choice_wins() {
     let text = "Ref,Score\nGV.RM-01,0\nGV.RM-02,2.5\nGV.RM-03,4\nGV.RM-04,5\nGV.RM-05,n/a\n";
-    let levels = |it: &TableReading| it.values.iter().map(|it| it.choice).collect::<Vec<_>>();
+    let levels =
+        |reading: &TableReading| reading.values.iter().map(|it| it.choice).collect::<Vec<_>>();
     assert!(read("nist-csf-2.0", text).is_scale_open());
     let scale = Some(SourceScale { worst: 0, best: 5 });
     let reading = read_with("nist-csf-2.0", text.as_bytes(), |it| it.scale = scale);

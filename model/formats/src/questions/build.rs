@@ -408,8 +408,8 @@ pub(crate) fn keep_numbers(scale: &mut Scale, numbers: impl Iterator<Item = Opti
 
 /// Sets the level numbers of a scale from labels such as “0 – None”, if every level has one.
 fn keep_label_numbers(scale: &mut Scale) {
-    let number = |it: &ScaleOption| {
-        it.label.values().find_map(|it| LevelHeading::parse(it)).map(|it| it.number)
+    let number = |option: &ScaleOption| {
+        option.label.values().find_map(|it| LevelHeading::parse(it)).map(|it| it.number)
     };
     let numbers: Vec<Option<usize>> = scale.levels().map(number).collect();
     keep_numbers(scale, numbers.into_iter());

@@ -116,8 +116,8 @@ fn has_requirement(node: &Node) -> bool {
 
 /// Sorts siblings whose ids are all numbers such as `3.10`. An export lists them in any order.
 fn sort_numbered(nodes: &mut [Node]) {
-    let number = |it: &Node| {
-        it.id.as_str().split('.').map(|it| it.parse().ok()).collect::<Option<Vec<u32>>>()
+    let number = |node: &Node| {
+        node.id.as_str().split('.').map(|it| it.parse().ok()).collect::<Option<Vec<u32>>>()
     };
     if nodes.iter().all(|it| number(it).is_some()) {
         nodes.sort_by_cached_key(number);

@@ -344,8 +344,8 @@ fn has_example(value: &LocatedValue) -> bool {
 
 /// Returns siblings sorted by their `sort-id`, if all of them have one.
 fn sorted_items(items: &[LocatedValue]) -> Vec<&LocatedValue> {
-    fn sort_id(it: &LocatedValue) -> &str {
-        let prop = it.list_at("props").iter().find(|it| it.text_at("name") == "sort-id");
+    fn sort_id(item: &LocatedValue) -> &str {
+        let prop = item.list_at("props").iter().find(|it| it.text_at("name") == "sort-id");
         prop.map_or("", |it| it.text_at("value"))
     }
     let mut out: Vec<&LocatedValue> = items.iter().collect();

@@ -16,7 +16,8 @@ pub(crate) fn parse_decimal(text: &str) -> Option<String> {
     let text: String =
         text.trim().trim_end_matches('%').chars().filter(|it| !is_space(*it)).collect();
     let (sign, digits) = text.strip_prefix(['-', '−']).map_or(("", text.as_str()), |it| ("-", it));
-    let only_digits = |it: &str| !it.is_empty() && it.bytes().all(|it| it.is_ascii_digit());
+    let only_digits =
+        |digits: &str| !digits.is_empty() && digits.bytes().all(|it| it.is_ascii_digit());
     let commas = digits.matches(',').count();
     let points = digits.matches('.').count();
     // Removes the marks between groups of three digits.

@@ -109,8 +109,8 @@ fn read_xlsx(
     let mut comments = comments::read_comments(file.bytes);
     for sheet in sheets {
         let cells = read_sheet(&mut book, &sheet.name, contents, &mut budget);
-        let table =
-            cells.and_then(|it| it.map(|it| it.into_table(&sheet.name, &mut budget)).transpose());
+        let table = cells
+            .and_then(|cells| cells.map(|it| it.into_table(&sheet.name, &mut budget)).transpose());
         let table = table.map_err(|it| it.into_error(file.path, &sheet.name))?;
         tables.extend(table.map(|it| SourceTable {
             hidden: sheet.visible != SheetVisible::Visible,
@@ -187,7 +187,9 @@ fn read_sheet(
     let formats: Vec<NumberFormat> = cells
         .styles()
         .iter()
-        .map(|it| it.number_format.as_ref().map(|it| NumberFormat::parse_code(&it.format_code)))
+        .map(|style| {
+            style.number_format.as_ref().map(|it| NumberFormat::parse_code(&it.format_code))
+        })
         .map(Option::unwrap_or_default)
         .collect();
     while let Some((cell, style)) = cells.next_cell_with_style_id()? {

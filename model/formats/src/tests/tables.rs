@@ -58,7 +58,7 @@ fn columns_that_describe_levels_become_the_scale() {
     let levels = &found.scale_of(questions[0]).unwrap().options;
     let descriptions = |index: usize| -> Vec<&str> {
         let texts = levels.iter().map(|it| questions[index].anchors.get(&it.id));
-        texts.map(|it| it.map_or("", |it| it["en"].as_str())).collect()
+        texts.map(|text| text.map_or("", |it| it["en"].as_str())).collect()
     };
     assert_eq!(descriptions(0), ["Nobody", "One of us", "A named person"]);
     assert_eq!(descriptions(1), ["Nobody", "", "Everybody"]);

@@ -155,7 +155,7 @@ fn answers_in_a_workbook_are_read_with_dates_and_line_numbers() {
 }
 
 fn rows(rows: &[&[&str]]) -> Vec<Vec<String>> {
-    rows.iter().map(|it| it.iter().map(|it| (*it).to_owned()).collect()).collect()
+    rows.iter().map(|row| row.iter().map(|it| (*it).to_owned()).collect()).collect()
 }
 
 /// Writes a workbook with one sheet, and replaces texts in its XML.

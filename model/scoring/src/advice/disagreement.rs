@@ -164,15 +164,16 @@ fn mark_goal_splits(framework: &Framework, inputs: &ScoringInputs, all: &mut [Di
         let goal = standing.goal().and_then(|it| standing.position_of(&it.id));
         let mut is_even = false;
         let mut may_be_gap = standing.falls_short();
-        if let Some(it) = all.iter_mut().find(|it| it.question == standing.question.id) {
-            it.disputes_critical = it.is_any() && standing.severity() == Some(Severity::Critical);
+        if let Some(found) = all.iter_mut().find(|it| it.question == standing.question.id) {
+            found.disputes_critical =
+                found.is_any() && standing.severity() == Some(Severity::Critical);
             let short =
-                it.choices.iter().filter(|it| standing.position_of(&it.option) < goal).count();
-            if (1..it.choices.len()).contains(&short) {
+                found.choices.iter().filter(|it| standing.position_of(&it.option) < goal).count();
+            if (1..found.choices.len()).contains(&short) {
                 let is_essential = standing.question.essential;
-                it.splits_goal = Some(GoalSplit { is_essential, moves_headline, greater_gaps });
+                found.splits_goal = Some(GoalSplit { is_essential, moves_headline, greater_gaps });
                 may_be_gap = true;
-                is_even = 2 * short == it.choices.len();
+                is_even = 2 * short == found.choices.len();
             }
         }
         greater_gaps += usize::from(may_be_gap && !is_even);
@@ -214,16 +215,16 @@ struct DisagreementWidth {
 }
 
 impl DisagreementWidth {
-    fn new(scheme: &ScoringScheme<'_>, node_index: usize, it: &Disagreement) -> Self {
+    fn new(scheme: &ScoringScheme<'_>, node_index: usize, disagreement: &Disagreement) -> Self {
         let scale = scheme.flat.scale_at(node_index);
         let extremes = scale.and_then(|it| it.low.as_ref().zip(it.high.as_ref()));
-        let width = it.range.as_ref().map_or_else(Exact::zero, |(low, high)| high - low);
+        let width = disagreement.range.as_ref().map_or_else(Exact::zero, |(low, high)| high - low);
         let relative = extremes.and_then(|(low, high)| width.checked_div(&(high - low)));
         Self {
-            splits_tier: it.splits_tier,
+            splits_tier: disagreement.splits_tier,
             range: relative.unwrap_or(width),
-            iqr: it.iqr.clone().unwrap_or_else(Exact::zero),
-            without_level: it.without_level(),
+            iqr: disagreement.iqr.clone().unwrap_or_else(Exact::zero),
+            without_level: disagreement.without_level(),
         }
     }
 }

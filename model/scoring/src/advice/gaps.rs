@@ -228,7 +228,7 @@ impl<'a> RungFinder<'a> {
             measure.filter.as_ref().is_none_or(|it| flat.is_selected(it, *question))
         };
         let is_too_low = |question: &usize| match self.question_state(*question) {
-            Some(QuestionState::Value(it)) => it.value.as_ref().is_some_and(|it| it < limit),
+            Some(QuestionState::Value(state)) => state.value.as_ref().is_some_and(|it| it < limit),
             Some(QuestionState::Blank) => true,
             Some(QuestionState::NotApplicable(_)) | None => false,
         };

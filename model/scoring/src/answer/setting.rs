@@ -232,7 +232,7 @@ impl ReviewSettings {
 
     /// Returns all parts that are carried over.
     pub fn carried_parts(&self) -> impl Iterator<Item = (&CarriedKey, &Carried)> {
-        self.judgement.iter().filter_map(|(key, it)| match (key, &it.now.value) {
+        self.judgement.iter().filter_map(|(key, setting)| match (key, &setting.now.value) {
             (JudgementKey::Carried(key), Some(JudgementValue::Carried(it))) => Some((key, &**it)),
             _ => None,
         })
@@ -264,8 +264,8 @@ impl ReviewSettings {
     pub fn rival_checks(&self, question: &NodeId) -> impl Iterator<Item = &Check> + use<'_> {
         let setting = self.judgement.get(&JudgementKey::Check(question.clone()));
         let values = setting.into_iter().flat_map(|it| &it.conflicting_values);
-        values.filter_map(|it| {
-            if let Some(JudgementValue::Check(it)) = &it.value { Some(it) } else { None }
+        values.filter_map(|version| {
+            if let Some(JudgementValue::Check(it)) = &version.value { Some(it) } else { None }
         })
     }
 

@@ -243,7 +243,8 @@ pub(crate) fn may_be_unmet(
     let is_excused = |exception: &UnmetException| match exception {
         UnmetException::Always(id) => *id == node.id,
         UnmetException::From { node: id, at_least } => {
-            let lowest = scale.and_then(|it| it.options.iter().position(|it| it.id == *at_least));
+            let lowest =
+                scale.and_then(|scale| scale.options.iter().position(|it| it.id == *at_least));
             *id == node.id && option.zip(lowest).is_some_and(|(option, lowest)| option >= lowest)
         }
     };

@@ -98,15 +98,16 @@ impl ScoredReview {
         if flat.has_dependents {
             return None;
         }
-        let is_changed = |it: &usize| flat.node(*it).is_some_and(|it| changed_ids.contains(&it.id));
+        let is_changed =
+            |index: &usize| flat.node(*index).is_some_and(|it| changed_ids.contains(&it.id));
         let changed: Vec<usize> = (0..flat.root()).filter(is_changed).collect();
         let mut dimensions = BTreeSet::new();
-        for it in &changed {
-            ladder::collect_node_dates(flat, inputs, *it, &mut evaluation.evidence_dates);
-            if let Ok(position) = flat.questions.binary_search(it) {
+        for index in &changed {
+            ladder::collect_node_dates(flat, inputs, *index, &mut evaluation.evidence_dates);
+            if let Ok(position) = flat.questions.binary_search(index) {
                 let item = respondents::question_item(flat, inputs, position);
                 drop(item.and_then(|it| evaluation.replace_item(position, it)));
-                dimensions.extend(flat.flat_node(*it).map(|it| it.dimension));
+                dimensions.extend(flat.flat_node(*index).map(|it| it.dimension));
             }
         }
         people.extend(

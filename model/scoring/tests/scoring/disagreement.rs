@@ -74,20 +74,22 @@ fn inputs(script: &str) -> ScoringInputs {
 /// Asserts the disagreements of a script.
 fn check_disagreements(script: &str, expected: &Expect) {
     let mut out = String::new();
-    for it in find_disagreements(&framework(), &inputs(script)) {
+    for disagreement in find_disagreements(&framework(), &inputs(script)) {
         let figure = |it: &Option<Exact>| it.as_ref().map_or("-".to_owned(), ToString::to_string);
-        let range =
-            it.range.as_ref().map_or("-".to_owned(), |(low, high)| format!("{low}..{high}"));
-        let splits = if it.splits_tier { " splits" } else { "" };
+        let range = disagreement
+            .range
+            .as_ref()
+            .map_or("-".to_owned(), |(low, high)| format!("{low}..{high}"));
+        let splits = if disagreement.splits_tier { " splits" } else { "" };
         writeln!(
             out,
             "{}/{}: n={} median={} range={range} iqr={} unsure={}{splits}",
-            it.dimension,
-            it.question,
-            it.n,
-            figure(&it.median),
-            figure(&it.iqr),
-            it.unsure
+            disagreement.dimension,
+            disagreement.question,
+            disagreement.n,
+            figure(&disagreement.median),
+            figure(&disagreement.iqr),
+            disagreement.unsure
         )
         .unwrap();
     }

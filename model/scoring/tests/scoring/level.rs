@@ -59,5 +59,5 @@ fn a_median_lies_between_the_numbers_of_two_levels() {
     let number = |value: &str| scale.number_of_value(&value.parse().unwrap());
     let numbers = ["0", "0.25", "0.375", "0.75", "1", "2", "-1"].map(number);
     let expected = [Some("1"), Some("2"), Some("2.5"), Some("3.5"), Some("4"), None, None];
-    assert_eq!(numbers, expected.map(|it| it.map(|it| it.parse::<Exact>().unwrap())));
+    assert_eq!(numbers, expected.map(|number| number.map(|it| it.parse::<Exact>().unwrap())));
 }

@@ -161,13 +161,13 @@ fn render(outcome: &ReviewOutcome) -> String {
         write!(out, "\nband: {} to {}{exact}", tier(&provisional.worst), tier(&provisional.best))
             .unwrap();
     }
-    for it in &outcome.measures {
-        let place = it.node.as_ref().map_or(String::new(), |it| format!(" {it}"));
-        let value = it.value.as_ref().map_or_else(
-            || it.blocked.as_ref().map_or_else(String::new, data_text),
+    for measure in &outcome.measures {
+        let place = measure.node.as_ref().map_or(String::new(), |it| format!(" {it}"));
+        let value = measure.value.as_ref().map_or_else(
+            || measure.blocked.as_ref().map_or_else(String::new, data_text),
             ToString::to_string,
         );
-        write!(out, "\n{}{place}: {value}", it.measure).unwrap();
+        write!(out, "\n{}{place}: {value}", measure.measure).unwrap();
     }
     out.push('\n');
     out
@@ -358,13 +358,15 @@ fn a_result_explains_its_conditions_and_figures() {
     let mut out = String::new();
     for rung in &ladder.rungs {
         writeln!(out, "{} {:?}", rung.name, rung.holds).unwrap();
-        for it in &rung.conditions {
+        for condition in &rung.conditions {
             let figure =
                 |it: &Option<Exact>| it.as_ref().map_or("-".to_owned(), ToString::to_string);
-            let figures = [figure(&it.value), figure(&it.limit), figure(&it.margin)].join(" ");
-            let text = data_text(&it.text);
-            let detail = data_text(&it.detail.0);
-            writeln!(out, "  {text} {:?} [{figures}] {detail}", it.holds).unwrap();
+            let figures =
+                [figure(&condition.value), figure(&condition.limit), figure(&condition.margin)]
+                    .join(" ");
+            let text = data_text(&condition.text);
+            let detail = data_text(&condition.detail.0);
+            writeln!(out, "  {text} {:?} [{figures}] {detail}", condition.holds).unwrap();
         }
     }
     writeln!(out, "stopped by {:?}", ladder.stopped_by.as_ref().map(Name::as_str)).unwrap();

@@ -23,9 +23,15 @@ impl ActionPlan {
             Some(_) | None => Estimate::default(),
         };
         let due =
-            first_value(action, |it| if let ActionEntry::Due(it) = it { Some(it) } else { None });
+            first_value(
+                action,
+                |entry| if let ActionEntry::Due(it) = entry { Some(it) } else { None },
+            );
         let cost =
-            first_value(action, |it| if let ActionEntry::Cost(it) = it { Some(it) } else { None });
+            first_value(
+                action,
+                |entry| if let ActionEntry::Cost(it) = entry { Some(it) } else { None },
+            );
         Estimate { due: copied.due.or(due), cost: copied.cost.or(cost) }
     }
 

@@ -25,8 +25,8 @@ impl ControlState {
         let void = self.log.iter().filter(|it| it.reject_reason.is_some());
         let void: Vec<&ControlEntry> = void
             .filter_map(|it| entries.get(&it.op))
-            .filter(|it| {
-                matches!(it.body.op, ControlOp::LaneKey { .. } | ControlOp::DeliverReply { .. })
+            .filter(|entry| {
+                matches!(entry.body.op, ControlOp::LaneKey { .. } | ControlOp::DeliverReply { .. })
             })
             .collect();
         let is_affected = |review: ReviewId, finish: &FoldedFinish| {

@@ -136,7 +136,7 @@ impl<'a> OperationQueue<'a> {
     /// Moves the ready operations of `device`, which was admitted just now, to its member's place.
     pub(super) fn admit_device(&mut self, device: DeviceId, seniority: usize) {
         let entries = self.entries;
-        let is_author = |it: &EnvelopeId| entries.get(it).is_some_and(|it| it.author == device);
+        let is_author = |op: &EnvelopeId| entries.get(op).is_some_and(|it| it.author == device);
         let moved = self
             .ready
             .extract_if(.., |(place, id)| *place == AuthorPlace::NotAdmitted && is_author(id));

@@ -147,8 +147,8 @@ impl Part<'_> {
             .iter()
             .filter_map(|it| Some(it.with_value(self.read_version(&it.value)?)))
             .collect();
-        let is_incidental = |it: &AuthoredValue<PartVersion>| {
-            it.value.base.as_ref().is_some_and(|it| it.incidental)
+        let is_incidental = |version: &AuthoredValue<PartVersion>| {
+            version.value.base.as_ref().is_some_and(|it| it.incidental)
         };
         if !versions.iter().all(is_incidental) {
             versions.retain(|it| !is_incidental(it));

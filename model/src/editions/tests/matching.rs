@@ -35,10 +35,10 @@ fn pack(id: &str, version: &str, questions: &str) -> Framework {
 /// Asserts the matches between the questions of two frameworks.
 fn check_matches(before: &Framework, after: &Framework, expect: &Expect) {
     let mut out = String::new();
-    for it in match_questions(before, after) {
+    for pair in match_questions(before, after) {
         let names = |it: &[Name]| it.iter().map(Name::as_str).collect::<Vec<_>>().join("+");
-        let by = it.by.map(|it| format!("{it:?}")).unwrap_or_default();
-        writeln!(out, "{:?}: {} → {}  {by}", it.change, names(&it.before), names(&it.after))
+        let by = pair.by.map(|it| format!("{it:?}")).unwrap_or_default();
+        writeln!(out, "{:?}: {} → {}  {by}", pair.change, names(&pair.before), names(&pair.after))
             .unwrap();
     }
     expect.assert_eq(&out);

@@ -336,17 +336,17 @@ impl Review {
 
     /// Returns whether the question of a `carried` finding is unchecked, and has reached its goal in the eyes of all
     /// who rated it lowest.
-    fn has_recovered(&self, it: &QuestionStanding<'_>, carried: &Carried) -> bool {
-        let id = &it.question.id;
-        if it.falls_short() || self.check_of(id).is_some() {
+    fn has_recovered(&self, standing: &QuestionStanding<'_>, carried: &Carried) -> bool {
+        let id = &standing.question.id;
+        if standing.falls_short() || self.check_of(id).is_some() {
             return false;
         }
-        let position = |level: Option<&Name>| it.position_of(level?);
+        let position = |level: Option<&Name>| standing.position_of(level?);
         let Some(lowest) = carried.answers.values().filter_map(|it| position(it.as_ref())).min()
         else {
             return false;
         };
-        let needed = position(it.goal().map(|it| &it.id)).max(Some(lowest + 1));
+        let needed = position(standing.goal().map(|it| &it.id)).max(Some(lowest + 1));
         let now = self.chosen_levels(id);
         let mut critics =
             carried.answers.iter().filter(|&(_, level)| position(level.as_ref()) == Some(lowest));
@@ -361,14 +361,14 @@ impl Review {
     ) -> Vec<&'a NodeId> {
         let (_, dismissed) = self.carried_list();
         // One that was turned down returns when it has become worse, or fails a new check.
-        let is_new = |it: &&QuestionStanding<'_>| {
-            let id = &it.question.id;
-            it.falls_short()
+        let is_new = |standing: &&QuestionStanding<'_>| {
+            let id = &standing.question.id;
+            standing.falls_short()
                 && listed.iter().all(|it| it.id != *id && !it.content.questions.contains(id))
                 && self.settings.judged(&JudgementKey::Finding(id.clone())).is_none()
                 && dismissed
                     .get(id)
-                    .is_none_or(|then| self.has_new_check(id) || it.position().0 < *then)
+                    .is_none_or(|then| self.has_new_check(id) || standing.position().0 < *then)
         };
         let (mut all, others): (Vec<_>, Vec<_>) =
             ranked.iter().filter(is_new).partition(|it| self.needs_finding(it));

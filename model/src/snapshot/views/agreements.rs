@@ -28,14 +28,14 @@ impl WorkspaceViews {
             }
             agreed
         };
-        let agreement = |it: PastValue<Option<Agreement>>| PastAgreement {
+        let agreement = |past: PastValue<Option<Agreement>>| PastAgreement {
             review,
             question: question.clone(),
-            status: agreement_status(&counted, it.written.edit),
-            agreed: with_text(it.written.value, it.written.at),
-            replaced: it.replaced.into_iter().map(|it| with_text(it.value, it.at)).collect(),
-            by: self.control().member_id_of(&it.written.device),
-            at: it.written.at,
+            status: agreement_status(&counted, past.written.edit),
+            agreed: with_text(past.written.value, past.written.at),
+            replaced: past.replaced.into_iter().map(|it| with_text(it.value, it.at)).collect(),
+            by: self.control().member_id_of(&past.written.device),
+            at: past.written.at,
         };
         all.into_iter().map(agreement).collect()
     }

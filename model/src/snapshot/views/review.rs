@@ -74,9 +74,9 @@ impl ReviewSource<'_> {
     /// Returns the value of [`Review::is_private`] for a review with `lanes`.
     fn is_private(&self, lanes: &BTreeMap<MemberId, LaneView>) -> bool {
         let is_mine = |it: &LaneView| Some(it.member) == self.me;
-        let is_readable_guest = |it: &LaneView| {
-            it.access != LaneAccess::Sealed
-                && self.control.members.get(&it.member).is_some_and(|it| it.guest)
+        let is_readable_guest = |lane: &LaneView| {
+            lane.access != LaneAccess::Sealed
+                && self.control.members.get(&lane.member).is_some_and(|it| it.guest)
         };
         if self.is_only_reader() {
             lanes.values().all(|it| is_mine(it) || is_readable_guest(it))
@@ -574,8 +574,9 @@ fn update_answers(
     let members: BTreeSet<&MemberId> = previous.lanes.keys().chain(lanes.keys()).collect();
     let nothing = Arc::default();
     for member in members {
-        let [old, new] = [&previous.lanes, lanes].map(|it| {
-            it.get(member)
+        let [old, new] = [&previous.lanes, lanes].map(|lanes| {
+            lanes
+                .get(member)
                 .filter(|it| it.access != LaneAccess::Sealed)
                 .map_or(&nothing, |it| &it.counted)
         });

@@ -80,9 +80,9 @@ pub(super) fn setting_scopes(
     let folded = review.and_then(|it| control.reviews.get(&it));
     let until = folded.map(|it| it.ordinal);
     let closed_at = folded.and_then(|it| Some(it.finishes.first()?.at));
-    let is_withdrawn = |it: &FoldedReview| {
-        it.date.is_some_and(|it| it.imported)
-            && it.removed.is_some_and(|removed| closed_at.is_none_or(|at| at >= removed.at))
+    let is_withdrawn = |review: &FoldedReview| {
+        review.date.is_some_and(|it| it.imported)
+            && review.removed.is_some_and(|removed| closed_at.is_none_or(|at| at >= removed.at))
     };
     let of_assessment = control.reviews.values().filter(|it| it.assessment == assessment);
     let mut reviews: Vec<(usize, ReviewId)> = of_assessment

@@ -323,7 +323,7 @@ fn build_signatures(finish: &FoldedFinish, checked: &CheckedSignature) -> Vec<Si
 /// Returns warnings about invalid signatures.
 pub(super) fn broken_signatures(workspace: &Workspace) -> Vec<Warning> {
     let mut out = Vec::new();
-    let name = |it: MemberId| workspace.members.get(&it).map(|it| it.name.clone());
+    let name = |member: MemberId| workspace.members.get(&member).map(|it| it.name.clone());
     for (id, sign_off) in &workspace.sign_offs {
         let title = workspace.reviews.get(id).map_or("", |it| it.title.as_str());
         for it in sign_off.all_signatures() {

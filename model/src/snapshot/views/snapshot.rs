@@ -108,7 +108,7 @@ impl WorkspaceViews {
 
     fn collect_warnings(&self, reviews: &BTreeMap<ReviewId, Arc<Review>>) -> Vec<Warning> {
         let control = self.control();
-        let name = |it: MemberId| control.members.get(&it).map(|it| it.name.clone());
+        let name = |member: MemberId| control.members.get(&member).map(|it| it.name.clone());
         let (late_work, late_operations) = self.late_work_warnings();
         let mut out = Vec::from_iter(control.dispute.clone().map(Warning::Dispute));
         out.extend(late_work);

@@ -302,13 +302,13 @@ fn option_text(answer: Option<&Answer>) -> String {
 }
 
 fn answers_text(answers: &BTreeMap<NodeId, AnswerState>) -> String {
-    let text = |(question, it): (&NodeId, &AnswerState)| {
+    let text = |(question, state): (&NodeId, &AnswerState)| {
         let conflicting_values: String =
-            it.conflicting_values.iter().fold(String::new(), |mut out, it| {
+            state.conflicting_values.iter().fold(String::new(), |mut out, it| {
                 write!(out, "/{}", option_text(it.answer.as_deref())).unwrap();
                 out
             });
-        format!("{question}={}{conflicting_values}", option_text(it.now.answer.as_deref()))
+        format!("{question}={}{conflicting_values}", option_text(state.now.answer.as_deref()))
     };
     answers.iter().map(text).collect::<Vec<_>>().join(" ")
 }

@@ -287,7 +287,9 @@ fn joiner_and_owner_compare_six_words() {
 fn every_byte_has_its_own_word() {
     let all: std::collections::BTreeSet<_> = (0..=u8::MAX).filter_map(words::word_of).collect();
     assert_eq!(all.len(), 256);
-    assert!(all.iter().all(|it| it.len() > 1 && it.chars().all(|it| it.is_ascii_lowercase())));
+    assert!(
+        all.iter().all(|word| word.len() > 1 && word.chars().all(|it| it.is_ascii_lowercase()))
+    );
 }
 
 fn any_ticket() -> impl Strategy<Value = Ticket> {

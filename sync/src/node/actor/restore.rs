@@ -66,8 +66,9 @@ impl WorkspaceCopy {
     ) -> Result<Self, CommandError> {
         let is_control = |it: &Vec<u8>| is_control_record(it);
         let (mut records, content): (Vec<_>, Vec<_>) = records.into_iter().partition(is_control);
-        let verify =
-            |it: &Vec<u8>| SealedEnvelope::parse(it).and_then(|it| it.verify(workspace)).ok();
+        let verify = |record: &Vec<u8>| {
+            SealedEnvelope::parse(record).and_then(|it| it.verify(workspace)).ok()
+        };
         let control: Vec<VerifiedEnvelope> = records.iter().filter_map(verify).collect();
         let genesis =
             control.iter().find(|it| it.is_genesis()).ok_or(RestoreError::Incomplete)?.clone();

@@ -86,11 +86,11 @@ impl OpenWorkspace {
         };
         let mut endpoints = self.endpoints_by_last_seen();
         endpoints.sort_by_key(|endpoint| !self.links.values().any(|it| it.endpoint == *endpoint));
-        let others = endpoints.iter().filter_map(|it| self.addresses.get(it)).map(|it| {
-            let sockets = it.sockets.iter().copied();
+        let others = endpoints.iter().filter_map(|it| self.addresses.get(it)).map(|address| {
+            let sockets = address.sockets.iter().copied();
             let usable =
                 sockets.filter(|it| it.ip().is_loopback() == (mode == NetworkMode::Loopback));
-            DeviceAddress { sockets: usable.take(MAX_OTHER_SOCKETS).collect(), ..it.clone() }
+            DeviceAddress { sockets: usable.take(MAX_OTHER_SOCKETS).collect(), ..address.clone() }
         });
         let mut hosts: Vec<DeviceAddress> =
             std::iter::once(own).chain(others).take(Ticket::MAX_HOSTS).collect();

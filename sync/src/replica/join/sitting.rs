@@ -563,18 +563,20 @@ impl Replica {
         {
             return Ok(false);
         }
-        self.in_transaction(|it| {
-            match it.state.sitting.clone().zip(answered) {
+        self.in_transaction(|replica| {
+            match replica.state.sitting.clone().zip(answered) {
                 Some((sitting, review)) if me == sitting.member() => {
-                    it.announce_sitting(&sitting, review, now)?;
+                    replica.announce_sitting(&sitting, review, now)?;
                 }
-                Some((sitting, review)) => it.repeat_sitting(&sitting, review, me, now)?,
+                Some((sitting, review)) => replica.repeat_sitting(&sitting, review, me, now)?,
                 None => {}
             }
-            if let Some(asked) = it.state.sitting.as_ref().and_then(|it| it.questionnaire.clone()) {
-                it.write_sealed_value(INVITATION_PACK, &Some(asked))?;
+            if let Some(asked) =
+                replica.state.sitting.as_ref().and_then(|it| it.questionnaire.clone())
+            {
+                replica.write_sealed_value(INVITATION_PACK, &Some(asked))?;
             }
-            it.write_sealed_value(SITTING, &None::<Sitting>)
+            replica.write_sealed_value(SITTING, &None::<Sitting>)
         })?;
         self.state.sitting = None;
         Ok(true)

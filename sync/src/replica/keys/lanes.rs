@@ -120,13 +120,15 @@ impl Replica {
                 self.run_as(author, |it| [it.keys_to_publish(me), it.keys_to_repeat(me)].concat())
             };
         for (review, member, key) in &keys {
-            self.in_transaction(|it| {
-                it.run_as(author, |it| it.announce_key(*review, *member, key, now))
+            self.in_transaction(|replica| {
+                replica.run_as(author, |it| it.announce_key(*review, *member, key, now))
             })?;
         }
         let submissions = self.read_fully(|it| it.due_submissions(me))?;
         for op in &submissions {
-            self.in_transaction(|it| it.run_as(author, |it| it.write_op(op.clone(), now)))?;
+            self.in_transaction(|replica| {
+                replica.run_as(author, |it| it.write_op(op.clone(), now))
+            })?;
         }
         Ok(!keys.is_empty() || !submissions.is_empty())
     }

@@ -67,16 +67,16 @@ fn notes_are_erased_on_arrival_without_a_question_and_the_result_remains() {
     assert_eq!((content_count(&mut ana), count_missing_contents(&mut ana)), (0, kept));
     sync(&mut ana, &mut ben);
     sync(&mut ana, &mut cleo);
-    for it in [&mut ana, &mut ben, &mut cleo] {
-        assert_eq!(content_count(it), 0);
-        let shown = it.snapshot();
-        assert_eq!(pending_erasures(it, &[]), []);
+    for replica in [&mut ana, &mut ben, &mut cleo] {
+        assert_eq!(content_count(replica), 0);
+        let shown = replica.snapshot();
+        assert_eq!(pending_erasures(replica, &[]), []);
         assert_eq!(only_review(&shown).fingerprint, fingerprint);
         let kind = EventKind::ErasedNotes(Some("2026 H2".to_owned()));
         let erasure = HistoryEvent { who: Some("Ana".to_owned()), kind };
         assert!(shown.events.iter().any(|it| it.what == erasure));
         assert_eq!(shown.warnings, []);
-        assert_verified(it);
+        assert_verified(replica);
     }
     assert_eq!(ana.index().root_digest(), ben.index().root_digest());
     assert_eq!(ana.index().root_digest(), cleo.index().root_digest());
@@ -159,10 +159,10 @@ fn missing_content_of_an_answer_is_requested_until_it_arrives() {
     let warnings = victim.snapshot().warnings;
     assert!(warnings.iter().any(|it| matches!(it, Warning::MissingContent(_))), "{warnings:?}");
     // None of these envelopes count as here, so the complete ones are requested and replace them.
-    let lacking = |it: &mut Replica, from: &mut Replica| {
+    let lacking = |replica: &mut Replica, from: &mut Replica| {
         let ids = all_records(from);
         let id = |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().verify(shown.id).unwrap().id();
-        ids.iter().filter(|record| !it.index().contains(&id(record))).count()
+        ids.iter().filter(|record| !replica.index().contains(&id(record))).count()
     };
     assert_eq!(lacking(&mut victim, &mut ana), count_missing_contents(&mut victim));
     victim.accept_records(&all_records(&mut ana)).unwrap();

@@ -127,8 +127,10 @@ pub(super) fn write(replica: &mut Replica, review: ReviewId, answer: Answer) {
 
 /// Returns the words that follow a [`MARK`] in `text`, sorted.
 pub(super) fn marked(text: &str) -> String {
-    let words =
-        text.split(MARK).skip(1).filter_map(|it| it.split(|it: char| !it.is_alphabetic()).next());
+    let words = text
+        .split(MARK)
+        .skip(1)
+        .filter_map(|rest| rest.split(|it: char| !it.is_alphabetic()).next());
     Vec::from_iter(words.collect::<BTreeSet<_>>()).join(" ")
 }
 

@@ -87,33 +87,33 @@ fn a_code_is_random_and_stays_until_the_address_is_corrected() {
 
 #[test]
 fn a_former_facilitator_learns_no_new_secret_and_the_old_codes_prove_nothing() {
-    let mut it = Asking::new();
-    let mut ben = join(&mut it.ana, "Ben", 2, JoinAs::NewMember);
-    it.set_role(&mut ben, Role::Facilitator);
-    it.ask(None);
-    it.set_role(&mut ben, Role::Respondent);
-    let book = it.ask(None);
-    sync(&mut it.ana, &mut ben);
+    let mut asking = Asking::new();
+    let mut ben = join(&mut asking.ana, "Ben", 2, JoinAs::NewMember);
+    asking.set_role(&mut ben, Role::Facilitator);
+    asking.ask(None);
+    asking.set_role(&mut ben, Role::Respondent);
+    let book = asking.ask(None);
+    sync(&mut asking.ana, &mut ben);
     let known = ben.request_book();
     assert_eq!((known.requests().len(), book.requests().len()), (1, 2));
-    assert_ne!(known.code(it.review, it.dora), book.code(it.review, it.dora));
+    assert_ne!(known.code(asking.review, asking.dora), book.code(asking.review, asking.dora));
     let shared: Vec<bool> = book.requests().iter().map(|it| book.is_shared(it)).collect();
     assert_eq!(shared, [true, false]);
 }
 
 #[test]
 fn forged_copies_by_a_respondent_neither_expose_nor_withhold_a_key() {
-    let mut it = Asking::new();
-    let mut ben = join(&mut it.ana, "Ben", 2, JoinAs::NewMember);
-    let mut cleo = join(&mut it.ana, "Cleo", 3, JoinAs::NewMember);
-    let book = it.ask(None);
-    let key = it.ana.state.views.dossier(it.assessment).unwrap().sealed_requests()[0].0;
+    let mut asking = Asking::new();
+    let mut ben = join(&mut asking.ana, "Ben", 2, JoinAs::NewMember);
+    let mut cleo = join(&mut asking.ana, "Cleo", 3, JoinAs::NewMember);
+    let book = asking.ask(None);
+    let key = asking.ana.state.views.dossier(asking.assessment).unwrap().sealed_requests()[0].0;
     let forge =
         |to: &Replica| (key, WrappedKey { device: to.identity.device_id(), sealed: vec![1] });
     let forged = KeysPayload { wraps: vec![forge(&ben), forge(&cleo)], links: Vec::new() };
     ben.in_transaction(|it| it.write_keys(&forged)).unwrap();
-    sync(&mut it.ana, &mut ben);
-    it.set_role(&mut cleo, Role::Facilitator);
+    sync(&mut asking.ana, &mut ben);
+    asking.set_role(&mut cleo, Role::Facilitator);
     assert_eq!(cleo.request_book().requests(), book.requests());
 }
 
@@ -142,14 +142,14 @@ fn addresses_go_with_the_notes_of_their_review() {
 
 #[test]
 fn the_route_and_the_time_of_asking_are_kept_without_changing_the_code() {
-    let mut it = Asking::new();
-    let review = it.review;
-    let member = it.dora;
-    let code = it.ask(Some("dora@example.com")).code(review, member);
+    let mut asking = Asking::new();
+    let review = asking.review;
+    let member = asking.dora;
+    let code = asking.ask(Some("dora@example.com")).code(review, member);
     let sheet = Some(muster_scoring::answer::AnswerRoute::Sheet);
     let mut record = |route, entry| {
         let asked = AskedMember { member, address: None, route, entry };
-        let book = it.ana.record_requests(review, &[asked], NOW).unwrap();
+        let book = asking.ana.record_requests(review, &[asked], NOW).unwrap();
         assert_eq!(book.code(review, member), code);
         (book.route(member), book.contacts.last().map(|it| it.entry.clone()))
     };

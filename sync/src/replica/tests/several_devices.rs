@@ -37,12 +37,13 @@ fn levels(lane: &LaneView) -> Vec<usize> {
     let shipped = framework::shipped_frameworks();
     let framework = shipped.first().unwrap();
     let questions = framework.questions().into_iter();
-    let answered = questions.filter_map(|it| {
-        let AnswerValue::Option(level) = &lane.counted.get(&it.id)?.now.answer.as_ref()?.value
+    let answered = questions.filter_map(|question| {
+        let AnswerValue::Option(level) =
+            &lane.counted.get(&question.id)?.now.answer.as_ref()?.value
         else {
             panic!("no level")
         };
-        framework.scale_of(it)?.options.iter().position(|it| it.id == *level)
+        framework.scale_of(question)?.options.iter().position(|it| it.id == *level)
     });
     answered.collect()
 }

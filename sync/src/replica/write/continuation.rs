@@ -98,15 +98,22 @@ impl Copier<'_> {
 
         let taken = old.continuation();
         let mut assessments = BTreeMap::new();
-        for it in &taken.assessments {
-            let pack =
-                old.frameworks.get(&it.framework).ok_or(Refusal::PackNotHere)?.canonical_bytes();
-            let ids =
-                self.replica.write_assessment(&pack, it.title.clone(), it.scope.clone(), now)?;
+        for assessment in &taken.assessments {
+            let pack = old
+                .frameworks
+                .get(&assessment.framework)
+                .ok_or(Refusal::PackNotHere)?
+                .canonical_bytes();
+            let ids = self.replica.write_assessment(
+                &pack,
+                assessment.title.clone(),
+                assessment.scope.clone(),
+                now,
+            )?;
             let id = AssessmentId::of_op(*ids.last().ok_or(Refusal::NoAssessment)?);
-            assessments.insert(it.id, id);
-            if taken.reviews.iter().all(|review| review.assessment != it.id) {
-                let settings = old.settings.get(&it.id).into_iter().flat_map(list_settings);
+            assessments.insert(assessment.id, id);
+            if taken.reviews.iter().all(|review| review.assessment != assessment.id) {
+                let settings = old.settings.get(&assessment.id).into_iter().flat_map(list_settings);
                 let settings = settings.map(|it| self.people.setting(it)).collect();
                 self.write_settings(id, None, settings)?;
             }
@@ -197,9 +204,9 @@ impl Copier<'_> {
             for (question, state) in lane.counted.iter() {
                 let Some(answer) = state.now.scored() else { continue };
                 let mut level = answer.to_level(&framework, question);
-                if let Some(it) = &mut level.recording {
-                    it.by = self.people.id(it.by);
-                    it.changed_by = it.changed_by.map(|it| self.people.id(it));
+                if let Some(recording) = &mut level.recording {
+                    recording.by = self.people.id(recording.by);
+                    recording.changed_by = recording.changed_by.map(|it| self.people.id(it));
                 }
                 levels.push((question.clone(), Some(level)));
             }

@@ -79,8 +79,9 @@ impl Replica {
         settings: &[Setting],
     ) -> Result<(), WriteError> {
         let control = self.control();
-        let belongs =
-            |it: &ReviewId| control.review(*it).is_some_and(|it| it.assessment == assessment);
+        let belongs = |review: &ReviewId| {
+            control.review(*review).is_some_and(|it| it.assessment == assessment)
+        };
         if review.as_ref().is_some_and(|it| !belongs(it)) {
             return refuse_edit(Refusal::NoReviewInAssessment);
         }

@@ -54,7 +54,7 @@ impl Replica {
         let edits = iter::once(first).chain(similar);
         if is_for_guests {
             let edits =
-                edits.filter_map(|it| if let Edit::Guest(it) = it { Some(it) } else { None });
+                edits.filter_map(|edit| if let Edit::Guest(it) = edit { Some(it) } else { None });
             self.write_guest_edits(edits.collect(), now)
         } else {
             self.write_in_batch(edits, |it, edit| it.write_edit(edit, now))
@@ -152,8 +152,8 @@ impl Replica {
         let mut ids = self.write_in_batch(guests, |it, guest| {
             it.write_for_guest(guest, now, |_| Ok(Vec::new()))
         })?;
-        ids.extend(self.write_in_batch(lanes, |it, &(guest, review)| {
-            it.write_for_guest(guest, now, |it| {
+        ids.extend(self.write_in_batch(lanes, |replica, &(guest, review)| {
+            replica.write_for_guest(guest, now, |it| {
                 let mut ids = Vec::new();
                 it.lane_key(review, guest, now, &mut ids)?;
                 Ok(ids)

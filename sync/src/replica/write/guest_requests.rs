@@ -221,10 +221,10 @@ impl Replica {
     ) -> Result<RequestBatch, WriteError> {
         let book = self.request_book();
         let mut batch = RequestBatch::default();
-        for it in asked {
-            let member = it.member;
-            let known = book.address(review, it.member);
-            let address = it.address.as_deref().unwrap_or(known).trim();
+        for request in asked {
+            let member = request.member;
+            let known = book.address(review, request.member);
+            let address = request.address.as_deref().unwrap_or(known).trim();
             let latest = book.latest(review, Some(member));
             let exposure = RequestExposure::None;
             if latest.is_none_or(|it| it.address != address || it.exposure != exposure) {
@@ -238,10 +238,10 @@ impl Replica {
                     exposure,
                 });
             }
-            batch.notes.extend(it.to_note(review));
+            batch.notes.extend(request.to_note(review));
             let change = (latest.is_some() && address != known)
                 .then(|| ContactEntry::new(ContactEvent::AddressChanged, now));
-            for entry in change.into_iter().chain(it.entry.clone()) {
+            for entry in change.into_iter().chain(request.entry.clone()) {
                 let id = u64::from_le_bytes(self.crypto.random_bytes()?);
                 batch.contacts.push(ContactNote { id, review, member, entry });
             }
@@ -331,7 +331,7 @@ impl Replica {
                 opened.push(OpenedBatch { batch: decode_exact(&content), exposure });
             }
         }
-        opened.sort_by_key(|it| it.batch.as_ref().map(|it| it.sort_key));
+        opened.sort_by_key(|opened| opened.batch.as_ref().map(|it| it.sort_key));
         opened
     }
 }

@@ -337,7 +337,9 @@ impl Replica {
             let member = self.control().current_member_of(&guest.device_id());
             if member.is_some_and(|it| !it.guest) {
                 let device = guest.device_id();
-                self.in_transaction(|it| it.run_as(&guest, |it| it.revoke_device(device, now)))?;
+                self.in_transaction(|replica| {
+                    replica.run_as(&guest, |it| it.revoke_device(device, now))
+                })?;
                 wrote = true;
             }
         }

@@ -341,8 +341,9 @@ impl Replica {
             return Ok(());
         }
         let sealed = self.state.views.sealed_edits(*stream);
-        let new =
-            edits.iter().filter(|it| !it.to_change().edit.is_ok_and(|it| sealed.contains(&it.id)));
+        let new = edits
+            .iter()
+            .filter(|edit| !edit.to_change().edit.is_ok_and(|it| sealed.contains(&it.id)));
         let new: Vec<&[u8]> = new.map(|it| it.edit.bytes.as_slice()).collect();
         for some in new.chunks(MAX_EDITS) {
             let key = self.key_for(latest)?;

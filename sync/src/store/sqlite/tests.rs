@@ -574,9 +574,11 @@ fn erased_content_is_in_no_byte_of_the_file() {
         let bytes = [read(""), read("-wal")].concat();
         let byte_windows: BTreeSet<&[u8]> = bytes.windows(24).collect();
         // A long record continues in other pages.
-        let is_remaining = |it: &&&VerifiedEnvelope| {
-            let content =
-                it.record().get(distinct_from..it.record().len() - 64).unwrap_or_default();
+        let is_remaining = |envelope: &&&VerifiedEnvelope| {
+            let content = envelope
+                .record()
+                .get(distinct_from..envelope.record().len() - 64)
+                .unwrap_or_default();
             content.chunks_exact(24).any(|it| byte_windows.contains(it))
         };
         erased.iter().filter(is_remaining).count()

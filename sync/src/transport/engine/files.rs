@@ -190,7 +190,8 @@ impl FileExchange {
     /// Lets the download of `id` continue after `stored_pieces`, or cancels it if that is `None`.
     fn download_started(&mut self, id: FileId, stored_pieces: Option<u32>) {
         let mut peers = self.peers.values_mut();
-        let Some(peer) = peers.find(|it| it.download.as_ref().is_some_and(|it| it.id == id)) else {
+        let Some(peer) = peers.find(|peer| peer.download.as_ref().is_some_and(|it| it.id == id))
+        else {
             return;
         };
         if let (Some(download), Some(stored_pieces)) = (&mut peer.download, stored_pieces) {

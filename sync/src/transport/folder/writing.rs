@@ -480,7 +480,7 @@ impl FolderSync {
         let receipt = replica.receipt(&attachments.here, now)?;
         let same = Some((receipt.device, receipt.content_hash()));
         let mut present = self.files.values().filter(|it| writer.counts(it));
-        let is_present = present.any(|it| it.bundle().is_some_and(|it| it.receipt == same));
+        let is_present = present.any(|file| file.bundle().is_some_and(|it| it.receipt == same));
         Ok((self.owes_receipt || !is_present).then_some(receipt))
     }
 

@@ -173,8 +173,8 @@ fn action_entry_texts(entry: &ActionEntry) -> Vec<String> {
             Some(ActionAssignee::Named(name)) => vec![name.clone()],
             Some(ActionAssignee::Member(_)) | None => Vec::new(),
         },
-        ActionEntry::Cost(it) => it.iter().map(|it| (it.cents / 100).to_string()).collect(),
-        ActionEntry::Routine(it) => it.iter().map(|it| it.months.to_string()).collect(),
+        ActionEntry::Cost(cost) => cost.iter().map(|it| (it.cents / 100).to_string()).collect(),
+        ActionEntry::Routine(routine) => routine.iter().map(|it| it.months.to_string()).collect(),
         ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
             it.iter().map(ToString::to_string).collect()
         }

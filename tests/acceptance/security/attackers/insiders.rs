@@ -34,7 +34,7 @@ use crate::support::network_proxy::{NetworkProxy, ProxyMode};
 /// Returns whether one of `warnings` says that an operation has no effect for the reason `expected`.
 fn has_no_effect(warnings: &[Warning], expected: RejectReason) -> bool {
     let is_expected =
-        |it: &Warning| matches!(it, Warning::NoEffect { why, .. } if *why == expected);
+        |replica: &Warning| matches!(replica, Warning::NoEffect { why, .. } if *why == expected);
     warnings.iter().any(is_expected)
 }
 

@@ -64,8 +64,9 @@ impl Mallory {
     /// Returns the records that this device wrote itself.
     pub(super) fn own_records(&mut self) -> Vec<Vec<u8>> {
         let me = self.identity.device_id();
-        let mine =
-            |it: &Vec<u8>| SealedEnvelope::parse(it).is_ok_and(|it| it.header().author == me);
+        let mine = |record: &Vec<u8>| {
+            SealedEnvelope::parse(record).is_ok_and(|it| it.header().author == me)
+        };
         self.records().into_iter().filter(mine).collect()
     }
 

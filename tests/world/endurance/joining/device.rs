@@ -104,8 +104,8 @@ impl Device {
         let id = self.id();
         let mut state = self.node.watch_state();
         self.node.dial(id, host.node.address(id).await.unwrap()).await.unwrap();
-        let delivered = state.wait_for(|it| {
-            it.workspaces[&id]
+        let delivered = state.wait_for(|state| {
+            state.workspaces[&id]
                 .sync
                 .deliveries
                 .get(&review)

@@ -137,8 +137,8 @@ impl Team {
                 .devices
                 .values()
                 .find_map(|it| it.replica.open_bundle(&file.bytes, None).ok());
-            if opened.is_some_and(|it| {
-                parse(it.records).any(|it| !it.is_bare() && erased.contains(it.header()))
+            if opened.is_some_and(|opened| {
+                parse(opened.records).any(|it| !it.is_bare() && erased.contains(it.header()))
             }) {
                 return Err(format!("{path} still has erased free text"));
             }

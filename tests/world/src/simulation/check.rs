@@ -31,11 +31,11 @@ pub(super) fn difference(a: &Workspace, b: &Workspace) -> Option<String> {
     if a == b {
         return None;
     }
-    let with_sorted_warnings = |it: &Workspace| {
-        let mut it = it.clone();
-        it.warnings.sort_by_cached_key(|it| format!("{it:?}"));
-        it.warnings.dedup();
-        it
+    let with_sorted_warnings = |workspace: &Workspace| {
+        let mut sorted = workspace.clone();
+        sorted.warnings.sort_by_cached_key(|it| format!("{it:?}"));
+        sorted.warnings.dedup();
+        sorted
     };
     let a = with_sorted_warnings(a);
     let b = with_sorted_warnings(b);
@@ -152,7 +152,7 @@ impl Simulation {
         }
         let Some(review) = snapshot.reviews.get(&self.review) else { return Ok(()) };
         let person = self.person_of_device.get(name);
-        let member_name = |it: MemberId| snapshot.members.get(&it).map(|it| &it.name);
+        let member_name = |member: MemberId| snapshot.members.get(&member).map(|it| &it.name);
         for lane in review.lanes.values().filter(|it| member_name(it.member) != person) {
             let empty = lane.answers.is_empty() && lane.counted.is_empty();
             if lane.access != LaneAccess::Sealed || !empty {
@@ -281,8 +281,8 @@ impl Simulation {
         let snapshot = self.world.snapshot("ana");
         let remaining: BTreeSet<DeviceId> =
             snapshot.members.values().flat_map(|it| &it.devices).map(|it| it.device).collect();
-        let is_gone = |it: &&String| {
-            let device = self.world.devices.get(*it);
+        let is_gone = |name: &&String| {
+            let device = self.world.devices.get(*name);
             device.is_none_or(|it| !remaining.contains(&it.replica.identity().device_id()))
         };
         self.names.iter().filter(is_gone).cloned().collect()

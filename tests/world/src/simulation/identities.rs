@@ -206,7 +206,7 @@ impl Simulation {
         let history =
             self.world.device("ana").replica.history(self.review, question, Some(member.id));
         let mut values = history.lanes.iter().flat_map(|(_, it)| it);
-        if values.any(|it| it.value.answer.as_ref().is_some_and(|it| it.note == *note)) {
+        if values.any(|past| past.value.answer.as_ref().is_some_and(|it| it.note == *note)) {
             return Ok(());
         }
         Err(format!("{note}, written on {device}, is lost"))

@@ -38,6 +38,6 @@ pub fn shrink(scenario: &Scenario, original_error: &str) -> (Scenario, String) {
 /// Returns the words of an error without names and numbers.
 fn words_without_names(error: &str) -> Vec<&str> {
     let head = error.split(':').next().unwrap_or_default();
-    let is_name = |it: &&str| *it == "ana" || it.contains(|it: char| it.is_ascii_digit());
+    let is_name = |word: &&str| *word == "ana" || word.contains(|it: char| it.is_ascii_digit());
     head.split_whitespace().filter(|it| !is_name(it)).collect()
 }

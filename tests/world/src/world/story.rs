@@ -126,7 +126,7 @@ impl World {
         let options = self.framework.node(question).and_then(|it| self.framework.scale_of(it));
         let describe_value = |value: &AnswerValue| match value {
             AnswerValue::Option(id) => options
-                .and_then(|it| it.options.iter().position(|it| it.id == *id))
+                .and_then(|scale| scale.options.iter().position(|it| it.id == *id))
                 .map_or_else(|| id.to_string(), |it| (it + 1).to_string()),
             AnswerValue::NotApplicable { .. } => "n/a".to_owned(),
             AnswerValue::DontKnow => "?".to_owned(),
@@ -134,8 +134,11 @@ impl World {
         };
         let values = std::iter::once(&answer_state.now).chain(&answer_state.conflicting_values);
         let mut values: Vec<String> = values
-            .map(|it| {
-                it.answer.as_ref().map_or_else(|| "-".to_owned(), |it| describe_value(&it.value))
+            .map(|version| {
+                version
+                    .answer
+                    .as_ref()
+                    .map_or_else(|| "-".to_owned(), |it| describe_value(&it.value))
             })
             .collect();
         values.sort();

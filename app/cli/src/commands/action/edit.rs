@@ -73,7 +73,7 @@ pub(super) async fn run(
             .context()?
             .plan_view()
             .all_findings()
-            .find(|it| it.actions.iter().any(|it| it.id == id))
+            .find(|finding| finding.actions.iter().any(|it| it.id == id))
     {
         let remark = if row.is_reported_done() { tr!("plan-reported-done") } else { "" };
         out.line(join_filled(&[&format!("Finding {}", row.finding.heading()), remark], " · "))?;

@@ -39,7 +39,7 @@ pub(super) async fn run(
     let workspace = context.workspace();
     let review = context.review.id;
     if !args.ask.is_empty() {
-        let members = args.ask.iter().map(|it| find::member(workspace, it).map(|it| it.id));
+        let members = args.ask.iter().map(|name| find::member(workspace, name).map(|it| it.id));
         let ask = AskToSign { review, add: members.collect::<Result<_, _>>()?, remove: Vec::new() };
         session.commit(workspace, &ask, args.yes.into()).await?;
     } else if !args.list {

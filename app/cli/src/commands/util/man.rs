@@ -136,23 +136,23 @@ impl Roff {
     }
 
     /// Adds a command with its subcommands. `parent` is the command line before its name.
-    fn command(&mut self, it: &Command, parent: &str) {
-        let name = format!("{parent} {}", it.get_name());
+    fn command(&mut self, command: &Command, parent: &str) {
+        let name = format!("{parent} {}", command.get_name());
         let is_own = |it: &&Arg| !it.is_hide_set() && !it.is_global_set() && it.get_id() != "help";
-        let arguments: Vec<&Arg> = it.get_arguments().filter(is_own).collect();
+        let arguments: Vec<&Arg> = command.get_arguments().filter(is_own).collect();
         let positional = arguments.iter().filter(|it| it.is_positional());
         let terms: Vec<String> = positional.map(|it| argument_term(it)).collect();
         let title = [vec![name.clone()], terms].concat().join(" ");
         self.raw(&format!(".SS \"{}\"\n", escape_roff(&title)));
-        let about = it.get_long_about().or(it.get_about());
+        let about = command.get_long_about().or(command.get_about());
         self.prose(&about.map(ToString::to_string).unwrap_or_default());
         for it in arguments {
             self.argument(it);
         }
-        if let Some(examples) = it.get_after_help() {
+        if let Some(examples) = command.get_after_help() {
             self.paragraph(&examples.to_string());
         }
-        for subcommand in it.get_subcommands().filter(|it| it.get_name() != "help") {
+        for subcommand in command.get_subcommands().filter(|it| it.get_name() != "help") {
             self.command(subcommand, &name);
         }
     }

@@ -16,8 +16,8 @@ use crate::text::{
 };
 
 /// Describes one detail of a condition or a figure.
-pub fn describe_clause(it: &Clause) -> String {
-    match it {
+pub fn describe_clause(clause: &Clause) -> String {
+    match clause {
         Clause::NothingApplies => tr!("explain-nothing-applies").to_owned(),
         Clause::Below { places, limit } => {
             tr!("explain-places-below", places = list_below(places, limit.as_ref()))
@@ -89,8 +89,8 @@ fn describe_unmet_required(names: &ListedNames) -> String {
 
 /// Explains why there is no figure or tier. Returns an empty text for other clauses, which
 /// [`describe_clause`] never passes.
-fn describe_missing(it: &Clause) -> String {
-    match it {
+fn describe_missing(clause: &Clause) -> String {
+    match clause {
         Clause::NothingToCompute => tr!("explain-nothing-to-compute").to_owned(),
         Clause::NoRange => tr!("explain-no-range").to_owned(),
         Clause::NumberTooLong => tr!("explain-too-long").to_owned(),
@@ -135,8 +135,8 @@ fn describe_missing(it: &Clause) -> String {
 }
 
 /// Explains how the value of a question was determined.
-pub fn describe_value_explanation(it: &ValueExplanation) -> String {
-    let notes = it.notes.iter().map(|it| match it {
+pub fn describe_value_explanation(explanation: &ValueExplanation) -> String {
+    let notes = explanation.notes.iter().map(|it| match it {
         ValueNote::Unproven => tr!("explain-unproven").to_owned(),
         ValueNote::DevicesDiffer => tr!("explain-devices-differ").to_owned(),
         ValueNote::AboutOneself(n) => tr!("explain-about-oneself", n = *n),
@@ -144,7 +144,7 @@ pub fn describe_value_explanation(it: &ValueExplanation) -> String {
             tr!("explain-spread", spread = format_figure(spread))
         }
     });
-    std::iter::once(describe_source(it.source)).chain(notes).collect::<Vec<_>>().join("; ")
+    std::iter::once(describe_source(explanation.source)).chain(notes).collect::<Vec<_>>().join("; ")
 }
 
 /// Describes the source of a question's value.

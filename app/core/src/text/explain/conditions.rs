@@ -72,8 +72,8 @@ fn describe_bounds(title: &str, min: Option<&FigureBound>, below: Option<&Figure
     }
 }
 
-fn describe_bound(it: &FigureBound) -> String {
-    match it {
+fn describe_bound(bound: &FigureBound) -> String {
+    match bound {
         FigureBound::Number(it) => format_exact(it),
         FigureBound::Times(times, title) => {
             tr!("explain-times-figure", times = format_exact(times), title = title)

@@ -77,7 +77,7 @@ fn results_of_shipped_frameworks_have_english_sentences() {
     let mut add = |data: &dyn Debug, sentence: String| {
         let data = format!("{data:?}");
         let outside_names = data.split('"').step_by(2);
-        let words = outside_names.flat_map(|it| it.split(|it: char| !it.is_alphabetic()));
+        let words = outside_names.flat_map(|part| part.split(|it: char| !it.is_alphabetic()));
         let wording: BTreeSet<String> = words.map(text).collect();
         examples.entry(wording).or_insert(sentence);
     };
@@ -391,7 +391,7 @@ fn german_sentences_contain_no_english_words() {
     let clauses = rare_clauses();
     let conditions = rare_conditions();
     let outcomes = outcomes();
-    let rules = outcomes.iter().flat_map(|it| it.measures.iter().map(|it| &it.rule));
+    let rules = outcomes.iter().flat_map(|outcome| outcome.measures.iter().map(|it| &it.rule));
     let events = event_kinds().into_iter().map(|kind| HistoryEvent { who: None, kind });
     with_locale(Locale::German, || {
         let mut described: Vec<String> = clauses.iter().map(describe_clause).collect();

@@ -113,8 +113,8 @@ pub fn describe_bundle_refusals(all: &[BundleRefusal]) -> Vec<String> {
 }
 
 /// Describes a warning. The sentence has no full stop.
-pub fn describe_warning(it: &Warning) -> String {
-    match it {
+pub fn describe_warning(warning: &Warning) -> String {
+    match warning {
         Warning::NoEffect { what, why } => {
             let why = describe_reject_reason(*why);
             tr!("explain-warning-no-effect", what = describe_event(what), why = why)
@@ -179,15 +179,15 @@ fn describe_unapproved(device: &str, admitted_by: Option<&str>) -> String {
     }
 }
 
-fn describe_expired(it: &ExpiredChanges) -> String {
-    let place = review_name(Some(&it.title).filter(|it| !it.is_empty()));
-    if it.questions.is_empty() {
-        return tr!("explain-warning-own-changes-expired", n = it.changes, place = place);
+fn describe_expired(expired: &ExpiredChanges) -> String {
+    let place = review_name(Some(&expired.title).filter(|it| !it.is_empty()));
+    if expired.questions.is_empty() {
+        return tr!("explain-warning-own-changes-expired", n = expired.changes, place = place);
     }
-    let first = it.questions.iter().take(MAX_LISTED).map(ToString::to_string).collect();
-    let questions = NameSummary { first, more: it.questions.len().saturating_sub(MAX_LISTED) };
+    let first = expired.questions.iter().take(MAX_LISTED).map(ToString::to_string).collect();
+    let questions = NameSummary { first, more: expired.questions.len().saturating_sub(MAX_LISTED) };
     let at = list_first_names(&questions);
-    tr!("explain-warning-own-changes-expired-at", n = it.changes, place = place, at = at)
+    tr!("explain-warning-own-changes-expired-at", n = expired.changes, place = place, at = at)
 }
 
 /// Explains why this device no longer belongs to the workspace. The sentence has no full stop.

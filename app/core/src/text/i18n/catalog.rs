@@ -123,7 +123,7 @@ impl AreaMessages {
         // Messages that can't be parsed are left out here. A test finds them.
         let read = FluentResource::try_new(source.to_owned());
         let resource = read.unwrap_or_else(|(parsed, _)| parsed);
-        let keys = resource.entries().filter_map(|it| match it {
+        let keys = resource.entries().filter_map(|entry| match entry {
             Entry::Message(it) => Some((it.id.name.to_owned(), OnceLock::new())),
             Entry::Term(_)
             | Entry::Comment(_)

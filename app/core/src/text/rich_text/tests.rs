@@ -7,13 +7,13 @@ use super::*;
 
 /// Writes each line as its marker and its text. Spans are marked: b bold, i italic, c code, l link.
 fn describe(text: &str) -> String {
-    let span = |it: &TextSpan| {
-        let SpanStyle { strong, italic, code } = it.style;
-        let marks = [(strong, "b"), (italic, "i"), (code, "c"), (it.link.is_some(), "l")];
+    let span = |span: &TextSpan| {
+        let SpanStyle { strong, italic, code } = span.style;
+        let marks = [(strong, "b"), (italic, "i"), (code, "c"), (span.link.is_some(), "l")];
         let marks: String =
             marks.into_iter().filter(|&(is_set, _)| is_set).map(|(_, mark)| mark).collect();
-        let link = it.link.as_ref().map_or_else(String::new, |it| format!(" -> {it}"));
-        if marks.is_empty() { it.text.clone() } else { format!("[{marks}:{}{link}]", it.text) }
+        let link = span.link.as_ref().map_or_else(String::new, |it| format!(" -> {it}"));
+        if marks.is_empty() { span.text.clone() } else { format!("[{marks}:{}{link}]", span.text) }
     };
     let line = |it: &FormattedLine| {
         let content: String = it.spans.iter().map(span).collect();

@@ -126,7 +126,7 @@ impl AskedQuestions {
     fn find_name<'a>(&self, text: LineText<'a>) -> Option<NamedPart<'a>> {
         let first = text.normalized().chars().next()?.to_ascii_lowercase();
         let has_same_first_letter =
-            |it: &str| it.chars().next().map(|it| it.to_ascii_lowercase()) == Some(first);
+            |label: &str| label.chars().next().map(|it| it.to_ascii_lowercase()) == Some(first);
         let candidates =
             self.names.iter().enumerate().filter(|&(_, name)| has_same_first_letter(name));
         let named =

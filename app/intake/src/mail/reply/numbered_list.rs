@@ -46,7 +46,7 @@ impl AskedQuestions {
 
     fn read_levels(&self, lines: &[String], order: &[usize]) -> Option<Vec<ReplyAnswer>> {
         let is_list =
-            |it: &&String| it.chars().all(|it| it.is_ascii_digit() || " ,;/%".contains(it));
+            |line: &&String| line.chars().all(|it| it.is_ascii_digit() || " ,;/%".contains(it));
         let mut rows: Vec<Vec<&str>> = Vec::new();
         for line in lines.iter().filter(is_list) {
             rows.push(line.split([' ', ',', ';', '/']).filter(|it| !it.is_empty()).collect());

@@ -80,7 +80,7 @@ pub(super) fn compose_subjects(
         (Reverse(subject.severity()), place.unwrap_or(usize::MAX), is_unrated)
     });
     let has_sentences =
-        subjects.iter().any(|it| it.rating.is_some_and(|it| !it.sentence.is_empty()));
+        subjects.iter().any(|subject| subject.rating.is_some_and(|it| !it.sentence.is_empty()));
     // Without sentences, the subject is the longer text.
     let [subject, reasons] = if has_sentences { [30, 60] } else { [42, 48] };
     let header = columns(&[

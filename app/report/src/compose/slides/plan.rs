@@ -27,13 +27,13 @@ pub(super) fn plan_slide(plan: &PlanView) -> Option<Slide> {
         open.split_at(if open.len() > MAX_ROWS { MAX_ROWS - 1 } else { open.len() });
     let last = listed.iter().filter_map(|it| it.due).max();
     let axis = TimeAxis::new(plan.day, last.unwrap_or(plan.day));
-    let row = |it: &&PlanAction| {
-        let item = OpenItem::of_action(it, plan.day);
+    let row = |action: &&PlanAction| {
+        let item = OpenItem::of_action(action, plan.day);
         let due = if item.due.is_empty() { tr!("brief-undated") } else { &item.due };
         TimelineRow {
-            title: it.title.clone(),
+            title: action.title.clone(),
             due: join_filled(&[due, &item.delay], ", "),
-            end: it.due.map(|it| axis.share(it)),
+            end: action.due.map(|it| axis.share(it)),
             is_delayed: !item.delay.is_empty(),
             owner: item.owner,
             cost: item.cost,

@@ -166,11 +166,14 @@ impl AnswerCard {
             note: context.note(question).to_owned(),
             chosen,
             na_why_not: denied.then_some(tr!("agree-no-na")),
-            previous: previous.map(|it| {
+            previous: previous.map(|previous| {
                 // Takes `recording` (how a guest's answer arrived) from the current answer, so that the two answers
                 // compare as equal if nothing else differs.
                 let recording = answer.and_then(|it| it.recording);
-                (describe_previous_answer(context, node, &it), Answer { recording, ..it.answer })
+                (
+                    describe_previous_answer(context, node, &previous),
+                    Answer { recording, ..previous.answer },
+                )
             }),
             evidence: describe_expected_evidence(node),
             has_conflict: context.is_conflict(&node.id),

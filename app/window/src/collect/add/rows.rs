@@ -187,8 +187,8 @@ impl PeopleList {
             }
             ui.ctx().request_repaint();
         }
-        let is_all_pasted = ui.input(|it| {
-            it.events.iter().any(|it| matches!(it, Event::Paste(text) if *text == self.typed))
+        let is_all_pasted = ui.input(|input| {
+            input.events.iter().any(|it| matches!(it, Event::Paste(text) if *text == self.typed))
         });
         if is_all_pasted || self.typed.is_empty() || self.typed.contains('\n') || !field.has_focus()
         {

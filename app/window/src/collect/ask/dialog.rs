@@ -287,7 +287,7 @@ impl AskDialog {
         let files = self.written.value().map(|it| it.facts.files.as_slice()).unwrap_or_default();
         // Not translated: a file extension.
         if let Some(entry) =
-            files.iter().find(|it| it.path.extension().is_some_and(|it| it == "ics"))
+            files.iter().find(|file| file.path.extension().is_some_and(|it| it == "ics"))
             && is_chosen(ui, tr!("ask-calendar"))
         {
             cx.push_effect(Effect::OpenFile(entry.path.clone()));

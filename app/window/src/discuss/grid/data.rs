@@ -328,8 +328,8 @@ fn describe_recording(
     answer: &Answer,
     names: NameDisplay,
 ) -> Option<String> {
-    let it = answer.recording.filter(|_| names == NameDisplay::Shown)?;
-    Some(recording::describe_in_full(it, &|it| labels::member_label(workspace, it).name))
+    let recorded = answer.recording.filter(|_| names == NameDisplay::Shown)?;
+    Some(recording::describe_in_full(recorded, &|it| labels::member_label(workspace, it).name))
 }
 
 impl GridCard {

@@ -146,10 +146,10 @@ fn preview_dimension(framework: &Framework, dimension: &Node) -> PreviewDimensio
 
 fn answer_format(framework: &Framework, question: &Node) -> AnswerFormat {
     if let Some(scale) = framework.scale_of(question) {
-        let levels = scale.options.iter().map(|it| {
-            let anchor = question.anchors.get(&it.id).map(|it| framework.localized(it));
-            let label = framework.localized(&it.label);
-            let label = if label.is_empty() { it.id.as_str() } else { label };
+        let levels = scale.options.iter().map(|option| {
+            let anchor = question.anchors.get(&option.id).map(|it| framework.localized(it));
+            let label = framework.localized(&option.label);
+            let label = if label.is_empty() { option.id.as_str() } else { label };
             (label.to_owned(), anchor.unwrap_or_default().to_owned())
         });
         return AnswerFormat::Levels(levels.collect());

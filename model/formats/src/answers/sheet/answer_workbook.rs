@@ -117,7 +117,7 @@ fn cells_of(
         row::cells_of(framework, &question.id, answer);
     let scale = framework.scale_of(question);
     let options = scale.map(|it| it.options.as_slice()).unwrap_or_default();
-    let chosen = answer.and_then(|it| match &it.value {
+    let chosen = answer.and_then(|answer| match &answer.value {
         AnswerValue::Option(option) => options.iter().find(|it| it.id == *option),
         AnswerValue::NotApplicable { .. }
         | AnswerValue::DontKnow

@@ -345,8 +345,8 @@ impl<'a> LibraryQuestions<'a> {
             let options: Vec<OptionId> =
                 dependency.answers.iter().filter_map(|it| self.options.get(it)).cloned().collect();
             // The other question may be one that is answered as text, without options.
-            let other = self.nodes.get(dependency.question).filter(|it| {
-                let unattached = positions.get(*it).and_then(|it| unattached_nodes.get(*it));
+            let other = self.nodes.get(dependency.question).filter(|question| {
+                let unattached = positions.get(*question).and_then(|it| unattached_nodes.get(*it));
                 unattached.is_some_and(|it| it.node.scale.is_some())
             });
             // A respondent chooses one option, so packs can't require several of them.

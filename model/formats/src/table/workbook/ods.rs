@@ -126,7 +126,7 @@ fn read_sheet(
                 }
                 column = end;
             }
-            Event::End(it) if it.name().as_ref() == "table:table-row" && !filled.is_empty() => {
+            Event::End(tag) if tag.name().as_ref() == "table:table-row" && !filled.is_empty() => {
                 for (row, (at, text)) in
                     rows.clone().flat_map(|row| filled.iter().map(move |it| (row, it)))
                 {

@@ -100,18 +100,20 @@ impl PackChecker<'_, '_, '_> {
     fn check_benchmarks(&mut self) {
         let top = ValuePath::default().with_key("benchmarks");
         self.check_count(&top, self.pack().benchmarks.len(), 1000);
-        for (index, it) in self.pack().benchmarks.iter().enumerate() {
+        for (index, benchmark) in self.pack().benchmarks.iter().enumerate() {
             let path = top.with_index(index);
-            self.check_required_text(&path.with_key("text"), &it.text);
-            self.check_number(&path.with_key("figure"), &it.figure);
-            if let Some(node) = it.node.as_ref().filter(|it| self.flat.node_index(it).is_none()) {
+            self.check_required_text(&path.with_key("text"), &benchmark.text);
+            self.check_number(&path.with_key("figure"), &benchmark.figure);
+            if let Some(node) =
+                benchmark.node.as_ref().filter(|it| self.flat.node_index(it).is_none())
+            {
                 self.report_unknown(&path.with_key("node"), "node", node);
             }
             let is_known = |id: &Name| self.pack().measures.iter().any(|it| it.id == *id);
-            if let Some(measure) = it.measure.as_ref().filter(|it| !is_known(it)) {
+            if let Some(measure) = benchmark.measure.as_ref().filter(|it| !is_known(it)) {
                 self.report_unknown(&path.with_key("measure"), "measure", measure);
             }
-            for (key, text) in [("source", &it.source), ("date", &it.date)] {
+            for (key, text) in [("source", &benchmark.source), ("date", &benchmark.date)] {
                 if text.trim().is_empty() {
                     let hint = "a peer figure is shown with its source and date, or not at all";
                     self.add_problem(&path.with_key(key), format!("the {key} is empty"), hint);

@@ -290,11 +290,11 @@ impl<'a> PackChecker<'a, '_, '_> {
         &mut self,
         path: &ValuePath,
         current: &LadderPosition<'_>,
-        it: &UnmetLimit,
+        limit: &UnmetLimit,
     ) {
-        self.check_not_negative(&path.with_key("points_max"), &it.points_max);
-        let excused: Vec<&NodeId> = it.but.iter().map(UnmetException::node).collect();
-        let always_required: Vec<&NodeId> = it.never.iter().collect();
+        self.check_not_negative(&path.with_key("points_max"), &limit.points_max);
+        let excused: Vec<&NodeId> = limit.but.iter().map(UnmetException::node).collect();
+        let always_required: Vec<&NodeId> = limit.never.iter().collect();
         for (key, nodes) in [("but", excused), ("never", always_required)] {
             for (index, id) in nodes.into_iter().enumerate() {
                 if self.flat.node_index(id).is_none() {
@@ -302,7 +302,7 @@ impl<'a> PackChecker<'a, '_, '_> {
                 }
             }
         }
-        for (index, exception) in it.but.iter().enumerate() {
+        for (index, exception) in limit.but.iter().enumerate() {
             let UnmetException::From { node, at_least } = exception else { continue };
             let scale =
                 self.flat.node_index(node).and_then(|node_index| self.flat.scale_at(node_index));

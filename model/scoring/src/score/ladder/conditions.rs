@@ -226,23 +226,24 @@ impl<'a> ConditionEvaluator<'a> {
     }
 
     /// Evaluates the condition that a measure at this node is at least `min` and less than `below`. Both are optional.
-    fn evaluate_measure(&self, it: &MeasureCondition) -> EvaluatedCondition {
+    fn evaluate_measure(&self, condition: &MeasureCondition) -> EvaluatedCondition {
         let bound = |limit: &ConditionLimit| match limit {
             ConditionLimit::Number(number) => FigureBound::Number(number.clone()),
             ConditionLimit::Measure { measure, times } => {
                 FigureBound::Times(times.clone(), self.measure_title(measure))
             }
         };
-        let [min, below] = [&it.min, &it.below].map(|it| it.as_ref().map(bound));
-        let text = ConditionText::Figure { title: self.measure_title(&it.measure), min, below };
-        let value = match self.value_or_missing(&it.measure) {
+        let [min, below] = [&condition.min, &condition.below].map(|it| it.as_ref().map(bound));
+        let text =
+            ConditionText::Figure { title: self.measure_title(&condition.measure), min, below };
+        let value = match self.value_or_missing(&condition.measure) {
             Ok(value) => value,
             Err(missing) => return EvaluatedCondition::missing_value(text, missing),
         };
         let mut holds = true;
         let mut shown_limit = None;
         let mut missing_limit = None;
-        for (limit, is_min) in [(&it.min, true), (&it.below, false)] {
+        for (limit, is_min) in [(&condition.min, true), (&condition.below, false)] {
             let Some(limit) = limit else { continue };
             match self.resolve_limit(limit) {
                 Ok(limit) => {
@@ -261,9 +262,9 @@ impl<'a> ConditionEvaluator<'a> {
             return EvaluatedCondition::missing_value(text, missing);
         }
         let mut details = Vec::new();
-        if !holds && it.min.is_some() {
-            details.extend(self.unfulfilled_questions(it));
-            details.extend(self.questions_below_minimum(it).unwrap_or_default());
+        if !holds && condition.min.is_some() {
+            details.extend(self.unfulfilled_questions(condition));
+            details.extend(self.questions_below_minimum(condition).unwrap_or_default());
         }
 
         let may_still_hold = self.lacks_answers(self.node_index);
@@ -311,18 +312,22 @@ impl<'a> ConditionEvaluator<'a> {
 
     /// Evaluates the condition that a measure is at least `min` at each of its places below this node, with up to
     /// `except` exceptions. An example is “every dimension but one scores at least 2.6”.
-    fn evaluate_each(&self, it: &EachCondition) -> EvaluatedCondition {
-        let title = self.measure_title(&it.measure);
-        let text = ConditionText::Everywhere { title, min: it.min.clone(), except: it.except };
+    fn evaluate_each(&self, condition: &EachCondition) -> EvaluatedCondition {
+        let title = self.measure_title(&condition.measure);
+        let text = ConditionText::Everywhere {
+            title,
+            min: condition.min.clone(),
+            except: condition.except,
+        };
         let scheme = self.context.scheme;
-        let measure = scheme.index_of(it.measure.as_str());
+        let measure = scheme.index_of(condition.measure.as_str());
         let computed_at = measure.and_then(|it| scheme.measure_at(it)).map(|it| &it.at);
         let nodes =
             computed_at.map_or_else(Vec::new, |it| self.flat().nearest_below(it, self.node_index));
         let mut values = Vec::new();
         let mut missing = Vec::new();
         for node_index in nodes {
-            match self.measure_value(&it.measure, node_index) {
+            match self.measure_value(&condition.measure, node_index) {
                 Some(MeasureValue::Value(value)) => values.push((value.clone(), node_index)),
                 Some(MeasureValue::NotApplicable(_)) => {}
                 Some(MeasureValue::Missing(why)) => {
@@ -338,8 +343,8 @@ impl<'a> ConditionEvaluator<'a> {
             return EvaluatedCondition::without_inputs(text, self.result_without_inputs());
         }
         values.sort();
-        let except = usize::try_from(it.except).unwrap_or(usize::MAX);
-        let failures = values.iter().filter(|(value, _)| *value < it.min);
+        let except = usize::try_from(condition.except).unwrap_or(usize::MAX);
+        let failures = values.iter().filter(|(value, _)| *value < condition.min);
         let below_limit: Vec<(String, Option<Exact>)> = failures
             .clone()
             .map(|(value, node_index)| (self.flat().title_at(*node_index), Some(value.clone())))
@@ -351,13 +356,13 @@ impl<'a> ConditionEvaluator<'a> {
         if !missing.is_empty() && (!fails || may_still_hold) {
             return EvaluatedCondition::new(text, None).with_details(missing);
         }
-        let details = clauses_below(below_limit, Some(&it.min), missing.len());
+        let details = clauses_below(below_limit, Some(&condition.min), missing.len());
         // The `except` lowest values are allowed to be below the limit, so the next one decides.
         let deciding_value = values.get(except).map(|(value, _)| value.clone());
         let evaluated = EvaluatedCondition::new(text, Some(!fails)).with_details(details);
         EvaluatedCondition {
             may_still_hold,
-            ..evaluated.with_figures(deciding_value, Some(it.min.clone()))
+            ..evaluated.with_figures(deciding_value, Some(condition.min.clone()))
         }
     }
 

@@ -216,15 +216,15 @@ impl RungRangeFinder<'_> {
         }
     }
 
-    fn evaluate_unmet_limit(&self, it: &UnmetLimit) -> PossibleResult {
+    fn evaluate_unmet_limit(&self, limit: &UnmetLimit) -> PossibleResult {
         let mut result = PossibleResult::HOLDS;
         for node_index in self.flat().questions_at(self.node_index) {
             let Some(node) = self.flat().node(*node_index) else { continue };
             let scale = self.flat().scale_at(*node_index).map(|it| it.scale);
-            if may_be_unmet(it, node, scale, None) {
+            if may_be_unmet(limit, node, scale, None) {
                 continue;
             }
-            let is_excused = |option: usize| may_be_unmet(it, node, scale, Some(option));
+            let is_excused = |option: usize| may_be_unmet(limit, node, scale, Some(option));
             let met = self.possible_met(*node_index);
             let may_be_excused = match self.chosen_option(*node_index) {
                 Some(option) if is_excused(option) => continue,
@@ -258,11 +258,12 @@ impl RungRangeFinder<'_> {
         let questions = self.flat().questions_at(self.node_index);
         let surely_applies = questions.iter().any(|node_index| {
             let scale = self.flat().scale_at(*node_index);
-            self.question_item(*node_index).is_some_and(|it| match it.state {
-                QuestionState::Value(_) => !it.awaits_dependency,
+            self.question_item(*node_index).is_some_and(|item| match item.state {
+                QuestionState::Value(_) => !item.awaits_dependency,
                 QuestionState::NotApplicable(_) => false,
                 QuestionState::Blank => {
-                    !it.awaits_dependency && scale.is_some_and(|it| it.scale.na == Permission::Deny)
+                    !item.awaits_dependency
+                        && scale.is_some_and(|it| it.scale.na == Permission::Deny)
                 }
             })
         });
@@ -279,8 +280,9 @@ impl RungRangeFinder<'_> {
             .get(&node_index)
     }
 
-    fn evaluate_measure(&self, it: &MeasureCondition) -> PossibleResult {
-        let Some(value_range) = self.measure_range(it.measure.as_str(), self.node_index) else {
+    fn evaluate_measure(&self, condition: &MeasureCondition) -> PossibleResult {
+        let Some(value_range) = self.measure_range(condition.measure.as_str(), self.node_index)
+        else {
             return self.result_without_inputs();
         };
         let without_value = |it: &ValueRange| {
@@ -293,7 +295,7 @@ impl RungRangeFinder<'_> {
         let Some((low, high)) = &value_range.range else { return without_value(value_range) };
         let mut result = PossibleResult::HOLDS;
         let mut may_not_apply = value_range.may_not_apply;
-        for (limit, is_min) in [(&it.min, true), (&it.below, false)] {
+        for (limit, is_min) in [(&condition.min, true), (&condition.below, false)] {
             let Some(limit) = limit else { continue };
             let (lowest_limit, highest_limit) = match limit {
                 ConditionLimit::Number(number) => (number.clone(), number.clone()),
@@ -320,9 +322,10 @@ impl RungRangeFinder<'_> {
         )
     }
 
-    fn evaluate_each(&self, it: &EachCondition) -> PossibleResult {
+    fn evaluate_each(&self, condition: &EachCondition) -> PossibleResult {
         let scheme = self.range_context.context.scheme;
-        let measure = scheme.index_of(it.measure.as_str()).and_then(|it| scheme.measure_at(it));
+        let measure =
+            scheme.index_of(condition.measure.as_str()).and_then(|it| scheme.measure_at(it));
         let places =
             measure.map_or_else(Vec::new, |it| scheme.flat.nearest_below(&it.at, self.node_index));
         let mut surely_below = 0;
@@ -331,7 +334,8 @@ impl RungRangeFinder<'_> {
         let mut may_be_empty = true;
         let mut is_empty = true;
         for node_index in places {
-            let Some(value_range) = self.measure_range(it.measure.as_str(), node_index) else {
+            let Some(value_range) = self.measure_range(condition.measure.as_str(), node_index)
+            else {
                 continue;
             };
             let Some((low, high)) = &value_range.range else {
@@ -342,13 +346,13 @@ impl RungRangeFinder<'_> {
             };
             is_empty = false;
             may_be_empty &= value_range.may_not_apply;
-            maybe_below += usize::from(*low < it.min);
-            surely_below += usize::from(*high < it.min && !value_range.may_not_apply);
+            maybe_below += usize::from(*low < condition.min);
+            surely_below += usize::from(*high < condition.min && !value_range.may_not_apply);
         }
         if is_empty {
             return self.result_without_inputs();
         }
-        let except = usize::try_from(it.except).unwrap_or(usize::MAX);
+        let except = usize::try_from(condition.except).unwrap_or(usize::MAX);
         let result = PossibleResult {
             may_hold: surely_below <= except,
             may_fail: maybe_below > except,
@@ -462,8 +466,8 @@ impl RungRangeFinder<'_> {
         Some((index, other, needed))
     }
 
-    fn evaluate_ladder(&self, it: &LadderCondition) -> PossibleResult {
-        let found = self.find_rung(it.id.as_str(), it.min.as_str());
+    fn evaluate_ladder(&self, condition: &LadderCondition) -> PossibleResult {
+        let found = self.find_rung(condition.id.as_str(), condition.min.as_str());
         let Some((index, _, needed)) = found else { return PossibleResult::UNDETERMINED };
         let rungs = self.rung_ranges.get(index).and_then(|it| it.get(&self.node_index));
         let Some(rungs) = rungs else { return PossibleResult::UNDETERMINED };
@@ -474,8 +478,8 @@ impl RungRangeFinder<'_> {
 
     /// Evaluates the condition that another ladder reaches a rung at each node below. Nodes without applicable inputs
     /// are left out.
-    fn evaluate_each_ladder(&self, it: &EachLadderCondition) -> PossibleResult {
-        let found = self.find_rung(it.ladder.as_str(), it.min.as_str());
+    fn evaluate_each_ladder(&self, condition: &EachLadderCondition) -> PossibleResult {
+        let found = self.find_rung(condition.ladder.as_str(), condition.min.as_str());
         let Some((index, other, needed)) = found else { return PossibleResult::UNDETERMINED };
         let mut result = PossibleResult::HOLDS;
         let mut may_be_empty = true;

@@ -78,8 +78,8 @@ impl QuestionContext<'_> {
         let scale = self.scale.scale;
         let mut tally =
             AnswerTally { counts: vec![0; scale.options.len()], ..AnswerTally::default() };
-        let option_position = |it: &Option<OptionId>| {
-            let id = it.as_ref()?;
+        let option_position = |option: &Option<OptionId>| {
+            let id = option.as_ref()?;
             scale.options.iter().position(|it| it.id == *id)
         };
         let na_option = option_position(&scale.na_option);

@@ -226,9 +226,9 @@ fn old_or_undated_evidence_is_due_and_recurring_activities_are_not() {
     let describe = |script: &str| {
         let outcome = score_review(&parse_framework(&pack_with_rule(rule)), &inputs(script));
         let mut out = String::new();
-        for it in &outcome.due_items {
-            let last = it.last.map_or("never".to_owned(), |it| it.to_string());
-            writeln!(out, "{} every {}: {last} {:?}", it.question, it.every_days, it.overdue)
+        for item in &outcome.due_items {
+            let last = item.last.map_or("never".to_owned(), |it| it.to_string());
+            writeln!(out, "{} every {}: {last} {:?}", item.question, item.every_days, item.overdue)
                 .unwrap();
         }
         out

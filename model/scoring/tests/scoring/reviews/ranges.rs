@@ -68,22 +68,24 @@ const AREA_LADDER: &str = r#"  - id: state
 /// “At most” marks a range that may be wider than necessary, and “open” an undetermined condition.
 fn describe_ladders(framework: &Framework, script: &str) -> String {
     let outcome = score_review(framework, &inputs(script));
-    let tier = |it: Option<&Tier>| it.map_or("-".to_owned(), |it| it.id.to_string());
+    let tier = |tier: Option<&Tier>| tier.map_or("-".to_owned(), |it| it.id.to_string());
     let mut out = String::new();
-    for it in &outcome.ladders {
-        let place = it.node.as_ref().map_or("root".to_owned(), ToString::to_string);
-        write!(out, "{place}: {}", tier(it.reached.as_ref())).unwrap();
-        if let Some(provisional) = &it.provisional {
+    for ladder in &outcome.ladders {
+        let place = ladder.node.as_ref().map_or("root".to_owned(), ToString::to_string);
+        write!(out, "{place}: {}", tier(ladder.reached.as_ref())).unwrap();
+        if let Some(provisional) = &ladder.provisional {
             let exact = if provisional.exact { "" } else { ", at most" };
             let worst = tier(provisional.worst.as_ref());
             let best = tier(provisional.best.as_ref());
             write!(out, " [{worst} to {best}{exact}]").unwrap();
         }
-        if let Some(why) = &it.undetermined {
+        if let Some(why) = &ladder.undetermined {
             write!(out, " {}", data_text(why)).unwrap();
         }
         out.push('\n');
-        for it in it.rungs.iter().flat_map(|it| &it.conditions).filter(|_| it.node.is_none()) {
+        for it in
+            ladder.rungs.iter().flat_map(|it| &it.conditions).filter(|_| ladder.node.is_none())
+        {
             let holds = it.holds.map_or("open", |holds| if holds { "yes" } else { "no" });
             writeln!(out, "  {holds}: {} {}", data_text(&it.text), data_text(&it.detail.0))
                 .unwrap();

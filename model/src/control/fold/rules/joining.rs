@@ -310,7 +310,8 @@ impl PendingOperation<'_> {
         member: Option<MemberId>,
         role: Role,
     ) -> Result<(), RejectReason> {
-        let is_guest = |it: MemberId| self.control.members.get(&it).is_some_and(|it| it.guest);
+        let is_guest =
+            |member: MemberId| self.control.members.get(&member).is_some_and(|it| it.guest);
         let (is_allowed, refusal) = match (author.role, member) {
             (Role::Owner, _) => return Ok(()),
             (Role::Facilitator, Some(member)) if is_guest(member) => {

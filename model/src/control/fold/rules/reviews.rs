@@ -93,8 +93,8 @@ impl PendingOperation<'_> {
 
     /// Returns the position for a new review that took place on `day`, and moves the reviews after it up by one.
     fn insert_ordinal(&mut self, day: Option<Date>) -> usize {
-        let is_later = |it: &FoldedReview| {
-            day.is_some_and(|day| it.date.map_or(it.opened.date(), |it| it.day) > day)
+        let is_later = |review: &FoldedReview| {
+            day.is_some_and(|day| review.date.map_or(review.opened.date(), |it| it.day) > day)
         };
         let later = self.control.reviews.values().filter(|it| is_later(it)).map(|it| it.ordinal);
         let Some(ordinal) = later.min() else { return self.control.reviews.len() };

@@ -47,7 +47,7 @@ fn each_signature_stays_with_the_version_that_its_author_saw() {
     assert_eq!((rejected, review.state), (vec![], ReviewState::Revealed));
     let versions = review.finishes.iter();
     let signed: Vec<Vec<_>> =
-        versions.map(|it| it.signatures.iter().map(|it| it.op).collect()).collect();
+        versions.map(|finish| finish.signatures.iter().map(|it| it.op).collect()).collect();
     assert_eq!(signed, [vec![op("c1"), op("s")], vec![op("c2")]]);
     assert!(review.finish().is_none());
 }

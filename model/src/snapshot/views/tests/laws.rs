@@ -21,8 +21,8 @@ enum Incoming {
     Text(EnvelopeId, Box<Text>),
 }
 
-fn add_incoming(views: &mut WorkspaceViews, it: Incoming) {
-    match it {
+fn add_incoming(views: &mut WorkspaceViews, incoming: Incoming) {
+    match incoming {
         Incoming::Control(entry) => views.add_operation(*entry),
         Incoming::Pack(pack) => views.add_framework(*pack),
         Incoming::Link(link) => views.add_log_link(link),

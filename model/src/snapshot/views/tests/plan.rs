@@ -58,7 +58,7 @@ impl World {
 fn plan_text(workspace: &Workspace) -> String {
     let mut out = String::new();
     let Some(plan) = workspace.plans.get(&assessment_id()) else { return "no plan".to_owned() };
-    for it in plan.actions_as_added() {
+    for action in plan.actions_as_added() {
         let entries_text = |all: &[ActionEntry]| {
             let all: Vec<String> = all.iter().map(|it| format!("{it:?}")).collect();
             all.join(" ")
@@ -66,14 +66,14 @@ fn plan_text(workspace: &Workspace) -> String {
         writeln!(
             out,
             "{}: {}",
-            it.title,
+            action.title,
             entries_text(&[
-                it.current_entry(ActionField::Due),
-                it.current_entry(ActionField::Status)
+                action.current_entry(ActionField::Due),
+                action.current_entry(ActionField::Status)
             ])
         )
         .unwrap();
-        for step in &it.history {
+        for step in &action.history {
             let status = if step.is_current { "stands" } else { "replaced" };
             let by = step.written.by.map(|it| workspace.members[&it].name.clone()).unwrap();
             let before = entries_text(&step.before);

@@ -77,7 +77,7 @@ impl World {
 }
 
 fn settings_text(settings: &ReviewSettings) -> String {
-    let target_level = |it: &TargetLevel| match it {
+    let target_level = |level: &TargetLevel| match level {
         TargetLevel::Option(it) | TargetLevel::Rung(it) => it.to_string(),
     };
     let mut out: Vec<String> = Vec::new();

@@ -221,8 +221,8 @@ fn a_change_waits_for_its_review_its_author_and_earlier_edits() {
     world.answers("ben r restore=3").answers("ben r restore=1");
     let mut views = WorkspaceViews::new(workspace(), device("ana"), Arc::new(is_proof_valid));
     let [first, second] = <[DocumentChange; 2]>::try_from(world.changes.clone()).unwrap();
-    let applied = |it: &DocumentChange, views: &mut WorkspaceViews| {
-        views.add_changes(vec![it.clone()]);
+    let applied = |change: &DocumentChange, views: &mut WorkspaceViews| {
+        views.add_changes(vec![change.clone()]);
         let lane = views.lane(review_id("r"), member("ben"));
         lane.map_or(0, |it| it.history(&node("restore"), None).len())
     };

@@ -41,8 +41,9 @@ impl Backup {
 /// Returns the number of different records in `files` that have content which could be erased.
 fn backed_up_content(replica: &Replica, files: &Files) -> usize {
     let records = files.values().flat_map(|it| replica.open_bundle(it, None).unwrap().records);
-    let complete = records.filter(|it| {
-        SealedEnvelope::parse(it).is_ok_and(|it| it.header().kind.may_be_bare() && !it.is_bare())
+    let complete = records.filter(|record| {
+        SealedEnvelope::parse(record)
+            .is_ok_and(|it| it.header().kind.may_be_bare() && !it.is_bare())
     });
     complete.collect::<std::collections::BTreeSet<_>>().len()
 }

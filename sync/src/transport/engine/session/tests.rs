@@ -154,7 +154,7 @@ impl Pair {
     fn is_converged(&self) -> bool {
         let both = self.sides.each_ref();
         both.iter()
-            .all(|it| it.session.is_idle() && it.progress.is_some_and(|it| it.has_everything))
+            .all(|side| side.session.is_idle() && side.progress.is_some_and(|it| it.has_everything))
             && both[0].replica.index.root_digest() == both[1].replica.index.root_digest()
             && both[0].replica.store == both[1].replica.store
     }

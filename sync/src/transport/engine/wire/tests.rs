@@ -192,7 +192,8 @@ fn the_largest_messages_fit_a_frame() {
 
 /// Returns how many bytes of memory a message holds, about.
 fn memory_size(message: &SyncMessage) -> usize {
-    let records = |it: &[Vec<u8>]| it.iter().map(|it| it.len() + size_of::<Vec<u8>>()).sum();
+    let records =
+        |records: &[Vec<u8>]| records.iter().map(|it| it.len() + size_of::<Vec<u8>>()).sum();
     match message {
         SyncMessage::Hello { .. }
         | SyncMessage::Ack { .. }

@@ -109,11 +109,11 @@ impl<'a> ConditionEvaluator<'a> {
     }
 
     /// Evaluates the condition that all questions are met, except those whose shortfall [`may_be_unmet`] tolerates.
-    pub(super) fn evaluate_unmet_limit(&self, it: &UnmetLimit) -> EvaluatedCondition {
+    pub(super) fn evaluate_unmet_limit(&self, limit: &UnmetLimit) -> EvaluatedCondition {
         let text = ConditionText::UnmetLimit {
-            max_points: it.points_max.clone(),
-            excused: it.but.iter().map(|it| self.excused_question(it)).collect(),
-            always_required: it.never.iter().map(|it| self.question_reference(it)).collect(),
+            max_points: limit.points_max.clone(),
+            excused: limit.but.iter().map(|it| self.excused_question(it)).collect(),
+            always_required: limit.never.iter().map(|it| self.question_reference(it)).collect(),
         };
         let mut violations = Vec::new();
         let mut unanswered = Vec::new();
@@ -123,13 +123,13 @@ impl<'a> ConditionEvaluator<'a> {
             match self.question_state(*question) {
                 Some(QuestionState::Value(combined)) if combined.met == Some(true) => {}
                 Some(QuestionState::Value(combined)) => {
-                    if !may_be_unmet(it, node, scale, Some(combined.option)) {
+                    if !may_be_unmet(limit, node, scale, Some(combined.option)) {
                         violations.push(question_name(self.flat(), *question));
                     }
                 }
                 Some(QuestionState::NotApplicable(_)) => {}
                 Some(QuestionState::Blank) | None => {
-                    if !may_be_unmet(it, node, scale, None) {
+                    if !may_be_unmet(limit, node, scale, None) {
                         unanswered.push(question_name(self.flat(), *question));
                     }
                 }
@@ -209,7 +209,7 @@ impl<'a> ConditionEvaluator<'a> {
             let found = answers.iter().find(|(_, answer)| predicate(answer));
             found.map(|(node, _)| self.question_reference(&node.id))
         };
-        if let Some(question) = find(|it| it.evidence.iter().any(|it| !it.is_blank())) {
+        if let Some(question) = find(|answer| answer.evidence.iter().any(|it| !it.is_blank())) {
             return Clause::NoDatedRecord { question, kind: kind.to_owned() };
         }
         match find(|it| matches!(it.basis, AnswerBasis::Tested(_))) {
@@ -219,17 +219,17 @@ impl<'a> ConditionEvaluator<'a> {
     }
 
     /// Evaluates the condition that a share of the applicable questions is answered.
-    pub(super) fn evaluate_answered(&self, it: &AnsweredCondition) -> EvaluatedCondition {
+    pub(super) fn evaluate_answered(&self, condition: &AnsweredCondition) -> EvaluatedCondition {
         let range = self.flat().question_range(self.node_index);
         let items = self.context.items.get(range).unwrap_or_default();
         let applicable = items.iter().filter(|it| it.applies()).count();
         let answered = items.iter().filter(|it| it.applies() && !it.is_blank()).count();
-        let text = ConditionText::Answered(it.share.clone());
+        let text = ConditionText::Answered(condition.share.clone());
         match Exact::count(answered).checked_div(&Exact::count(applicable)) {
             Some(share) => {
-                let evaluated = EvaluatedCondition::new(text, Some(share >= it.share))
+                let evaluated = EvaluatedCondition::new(text, Some(share >= condition.share))
                     .with_detail(Clause::Answered { n: answered, of: applicable })
-                    .with_figures(Some(share), Some(it.share.clone()));
+                    .with_figures(Some(share), Some(condition.share.clone()));
                 // All questions may be answered later.
                 EvaluatedCondition { may_still_hold: true, ..evaluated }
             }
