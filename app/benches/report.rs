@@ -1,4 +1,5 @@
-//! Measures how long the view of a result and each report take, for 50 and for 500 people. It prints a table.
+//! Measures how long the view of a result and each report take, for 50 and for 500 people. It
+//! prints a table.
 //!
 //! ```sh
 //! cargo bench -p muster --bench report
@@ -92,7 +93,8 @@ fn measure(size: ReviewSize, formats: &[ReportFormat]) {
     }
 }
 
-/// Prints the time that the first view of a result takes. Later views and reports reuse firmness and disagreements.
+/// Prints the time that the first view of a result takes. Later views and reports reuse firmness
+/// and disagreements.
 fn measure_view(source: ReportSource<'_>) {
     let ReportSource { workspace, review, framework } = source;
     let inputs = review.inputs.as_ref().unwrap();

@@ -1,5 +1,5 @@
-//! Measures how long the window takes for a frame, without a display: the first frame, and the main pages while nothing
-//! happens, while scrolling, and while the user presses keys.
+//! Measures how long the window takes for a frame, without a display: the first frame, and the main
+//! pages while nothing happens, while scrolling, and while the user presses keys.
 //!
 //! Run it with `cargo bench -p muster --bench window`. It prints a table.
 #![expect(
@@ -74,7 +74,8 @@ fn main() {
     measure(report_bench::LONG);
 }
 
-/// Opens a review of this size, and prints the duration of the first frame and of frames on the main pages.
+/// Opens a review of this size, and prints the duration of the first frame and of frames on the
+/// main pages.
 fn measure(size: ReviewSize) {
     println!("{size}");
     let node_state = node_state(size);
@@ -137,7 +138,8 @@ impl Window {
         Self { ctx, app, seconds: 0.0 }
     }
 
-    /// Runs the code of a frame in which `events` happen. Returns its shapes, and the pixels per point.
+    /// Runs the code of a frame in which `events` happen. Returns its shapes, and the pixels per
+    /// point.
     fn lay_out(&mut self, events: Vec<Event>) -> (Vec<egui::epaint::ClippedShape>, f32) {
         self.seconds += 1.0 / 60.0;
         let input = RawInput {
@@ -166,7 +168,8 @@ impl Window {
         FrameDuration { layout, tessellation: start.elapsed().saturating_sub(layout) }
     }
 
-    /// Clicks on the text `label`, if it is shown. Returns the duration of the frame in which the button is released.
+    /// Clicks on the text `label`, if it is shown. Returns the duration of the frame in which the
+    /// button is released.
     fn click(&mut self, label: &str) -> Option<Duration> {
         let (shapes, _) = self.lay_out(Vec::new());
         let pos = shapes.iter().find_map(|it| {
@@ -181,7 +184,8 @@ impl Window {
         Some(self.draw_frame(vec![event(false)]).total())
     }
 
-    /// Measures the page that was just chosen: while it opens, while nothing happens, and while scrolling.
+    /// Measures the page that was just chosen: while it opens, while nothing happens, and while
+    /// scrolling.
     fn measure_page(&mut self, name: &str) {
         let opening = (0..5).map(|_| self.draw_frame(Vec::new()).total()).max().unwrap();
         let title = format!("{name}, opening");
@@ -228,7 +232,8 @@ fn median_and_p95(mut durations: Vec<Duration>) -> String {
     format!("{median:7.2?}, p95 {p95:7.2?}")
 }
 
-/// Generates a revealed review of this size. The user owns its workspace, and answers every question.
+/// Generates a revealed review of this size. The user owns its workspace, and answers every
+/// question.
 fn node_state(size: ReviewSize) -> NodeState {
     let framework = Arc::new(report_bench::framework(size));
     let mut workspace = report_bench::workspace(&framework, size.people);

@@ -1,4 +1,5 @@
-//! Benchmarks of answers in a shared document: reading all, adding one, and rebuilding the document from its edits.
+//! Benchmarks of answers in a shared document: reading all, adding one, and rebuilding the document
+//! from its edits.
 #![expect(clippy::unwrap_used, reason = "a benchmark may panic")]
 
 use std::{collections::BTreeMap, sync::LazyLock};

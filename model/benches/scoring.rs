@@ -1,4 +1,5 @@
-//! Benchmarks of scoring: the default framework with 50 respondents, and a large framework with up to 500.
+//! Benchmarks of scoring: the default framework with 50 respondents, and a large framework with up
+//! to 500.
 
 #![expect(clippy::unwrap_used, reason = "a benchmark may panic")]
 

@@ -1,4 +1,5 @@
-//! The values that documents and envelopes store besides answers: decisions, actions, summaries and free text.
+//! The values that documents and envelopes store besides answers: decisions, actions, summaries and
+//! free text.
 
 pub mod action;
 pub mod agreement;

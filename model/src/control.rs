@@ -1,5 +1,5 @@
-//! The control history: signed operations on members, roles, reviews and keys ([`op`]), the state that follows from
-//! them ([`fold`]), and their description for people ([`history_event`]).
+//! The control history: signed operations on members, roles, reviews and keys ([`op`]), the state
+//! that follows from them ([`fold`]), and their description for people ([`history_event`]).
 
 pub mod fold;
 mod free_text;

@@ -1,8 +1,9 @@
-//! Lanes and dossiers: documents that several devices write offline and that end up the same on every device.
+//! Lanes and dossiers: documents that several devices write offline and that end up the same on
+//! every device.
 //!
-//! Devices exchange a [`DocumentEdit`]: texts to put under keys, and the edits that its author had seen. Each device
-//! applies it to its own [`SharedDocument`]. A [`Lane`] reads and writes such texts as answers, a [`Dossier`] as shared
-//! decisions.
+//! Devices exchange a [`DocumentEdit`]: texts to put under keys, and the edits that its author had
+//! seen. Each device applies it to its own [`SharedDocument`]. A [`Lane`] reads and writes such
+//! texts as answers, a [`Dossier`] as shared decisions.
 
 pub(crate) mod answer_free_text;
 mod dossier;
@@ -47,7 +48,8 @@ pub struct AuthoredValue<T> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PastValue<T> {
     pub written: AuthoredValue<T>,
-    /// Values that the author had seen under the key: several after a conflict, none for the first value.
+    /// Values that the author had seen under the key: several after a conflict, none for the first
+    /// value.
     pub replaced: Vec<AuthoredValue<T>>,
 }
 

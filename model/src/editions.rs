@@ -1,7 +1,8 @@
-//! Matching questions of two versions of a framework, and migration of answers from one to the other.
+//! Matching questions of two versions of a framework, and migration of answers from one to the
+//! other.
 //!
-//! A *crosswalk* is a list in a pack (`mappings`) whose rows relate its questions to those of another framework or
-//! version. Only a crosswalk can tell that questions were split or merged.
+//! A *crosswalk* is a list in a pack (`mappings`) whose rows relate its questions to those of
+//! another framework or version. Only a crosswalk can tell that questions were split or merged.
 //!
 //! **Invariant:** no answer is lost. Each is either migrated or listed as skipped, with the reason.
 
@@ -74,9 +75,9 @@ pub struct QuestionMatch {
 
 /// Matches the questions of two versions, in the order of `after`, removed ones last.
 ///
-/// Questions are matched by id, reference number or words (see [`MatchedBy`]), and by the crosswalk of `after` to the
-/// framework `before`. A crosswalk row between two questions that exist in both versions refers to an older version and
-/// is ignored.
+/// Questions are matched by id, reference number or words (see [`MatchedBy`]), and by the crosswalk
+/// of `after` to the framework `before`. A crosswalk row between two questions that exist in both
+/// versions refers to an older version and is ignored.
 pub fn match_questions(before: &Framework, after: &Framework) -> Vec<QuestionMatch> {
     let links = VersionLinks::new(before, after);
     let old = question_positions(before);
@@ -103,7 +104,8 @@ pub fn match_questions(before: &Framework, after: &Framework) -> Vec<QuestionMat
     matches
 }
 
-/// Returns the questions of `before` that correspond to exactly one question of `after`, each with that one.
+/// Returns the questions of `before` that correspond to exactly one question of `after`, each with
+/// that one.
 pub fn unique_successors(before: &Framework, after: &Framework) -> BTreeMap<NodeId, NodeId> {
     if before.hash() == after.hash() {
         return after.questions().into_iter().map(|it| (it.id.clone(), it.id.clone())).collect();
@@ -115,8 +117,8 @@ pub fn unique_successors(before: &Framework, after: &Framework) -> BTreeMap<Node
     match_questions(before, after).into_iter().filter_map(pair).collect()
 }
 
-/// Returns whether `after` and `before` are versions of one framework. They are if their packs have the same id, or if
-/// more than half of the questions of the smaller one are also in the other.
+/// Returns whether `after` and `before` are versions of one framework. They are if their packs have
+/// the same id, or if more than half of the questions of the smaller one are also in the other.
 pub fn is_version_of(before: &Framework, after: &Framework) -> bool {
     let old = before.pack();
     let new = after.pack();
@@ -125,14 +127,16 @@ pub fn is_version_of(before: &Framework, after: &Framework) -> bool {
     }
     let shared = QuestionPairs::new(before, after).count_certain();
     if old.id == new.id {
-        // Id and version are equal, but the content differs. That is usual for imported lists, whose id is their file
-        // name. If they share no question, they are unrelated files with the same name.
+        // Id and version are equal, but the content differs. That is usual for imported lists,
+        // whose id is their file name. If they share no question, they are unrelated files with the
+        // same name.
         return shared > 0;
     }
     2 * shared > before.questions().len().min(after.questions().len())
 }
 
-/// Returns the match of one question of `after`: the same as [`match_questions`], but without matching all others.
+/// Returns the match of one question of `after`: the same as [`match_questions`], but without
+/// matching all others.
 pub fn find_match(before: &Framework, after: &Framework, question: &NodeId) -> QuestionMatch {
     let links = VersionLinks::new(before, after);
     let (old_ids, new_ids) = links.linked_questions(question);
@@ -182,8 +186,9 @@ impl<'a> VersionLinks<'a> {
         links
     }
 
-    /// Returns all questions that are connected with the later question `id`, directly or through others. The first set
-    /// holds those of the earlier version, the second those of the later one, including `id`.
+    /// Returns all questions that are connected with the later question `id`, directly or through
+    /// others. The first set holds those of the earlier version, the second those of the later one,
+    /// including `id`.
     fn linked_questions(&self, id: &NodeId) -> (BTreeSet<&'a NodeId>, BTreeSet<&'a NodeId>) {
         let mut old_ids = BTreeSet::new();
         let mut new_ids = BTreeSet::new();
@@ -305,8 +310,8 @@ pub enum SkipReason {
 
 /// Migrates answers from one version to another. It returns a preview and changes nothing.
 ///
-/// An answer to a split question is used for each new question. Answers to merged questions are migrated if the
-/// respondent gave the same answer to all of them.
+/// An answer to a split question is used for each new question. Answers to merged questions are
+/// migrated if the respondent gave the same answer to all of them.
 pub fn migrate_answers(
     before: &Framework,
     after: &Framework,
@@ -342,8 +347,8 @@ pub fn migrate_answers(
     AnswerMigration { inputs: migrator.next, rows, skipped_answers: migrator.skipped_answers }
 }
 
-/// Returns the answer of one respondent for the later questions of a match. `answers` are their answers to the earlier
-/// questions.
+/// Returns the answer of one respondent for the later questions of a match. `answers` are their
+/// answers to the earlier questions.
 ///
 /// # Errors
 ///
@@ -470,7 +475,8 @@ impl AnswerMigrator<'_> {
     }
 }
 
-/// Prefix of the id that the import of a list gives to a question without one. A hash of its text and headings follows.
+/// Prefix of the id that the import of a list gives to a question without one. A hash of its text
+/// and headings follows.
 pub const GENERATED_ID_PREFIX: &str = "q-";
 
 #[cfg(test)]

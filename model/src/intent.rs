@@ -1,14 +1,16 @@
-//! Intents: the use cases that change a workspace. Each stands in the module of its subject, such as
-//! [`review`](crate::review) or [`people`](crate::people).
+//! Intents: the use cases that change a workspace. Each stands in the module of its subject, such
+//! as [`review`](crate::review) or [`people`](crate::people).
 //!
-//! An intent holds what the user asked for. [`Intent::prepare`] turns it into the edits to write, with cautions that the
-//! user has to accept, or into a [`Refusal`]. Defaults are here too, as `suggested` constructors. The window and the
-//! command line only build intents and show the outcome, so they can't behave differently.
+//! An intent holds what the user asked for. [`Intent::prepare`] turns it into the edits to write,
+//! with cautions that the user has to accept, or into a [`Refusal`]. Defaults are here too, as
+//! `suggested` constructors. The window and the command line only build intents and show the
+//! outcome, so they can't behave differently.
 //!
 //! Each intent checks the user's rights first, then the input, and then collects cautions.
 //!
-//! **Invariant:** preparing is pure and cheap, so the window can do it in every frame. The snapshot may be out of date by
-//! the time that a changeset is written; the replica and the fold check each edit again.
+//! **Invariant:** preparing is pure and cheap, so the window can do it in every frame. The snapshot
+//! may be out of date by the time that a changeset is written; the replica and the fold check each
+//! edit again.
 
 mod caution;
 pub mod clock_check;
@@ -46,14 +48,15 @@ pub trait Intent {
     ///
     /// # Errors
     ///
-    /// Returns the first obstacle. Each intent lists its own refusals, and the permission that it asks
-    /// [`Workspace::may`] for. These are common to all, and aren't listed again:
+    /// Returns the first obstacle. Each intent lists its own refusals, and the permission that it
+    /// asks [`Workspace::may`] for. These are common to all, and aren't listed again:
     ///
-    /// - [`Refusal::NotAdmitted`], [`Refusal::MemberRemoved`] or [`Refusal::DeviceRevoked`] if this device isn't a
-    ///   member's
+    /// - [`Refusal::NotAdmitted`], [`Refusal::MemberRemoved`] or [`Refusal::DeviceRevoked`] if this
+    ///   device isn't a member's
     /// - [`Refusal::NeedsNewerMuster`] if this program can't read the framework of the review
     /// - [`Refusal::RoleTooLow`] with the permission that the user lacks
-    /// - [`Refusal::NoReview`], [`Refusal::NoAssessment`] or [`Refusal::Void`] for an id that the snapshot doesn't have
+    /// - [`Refusal::NoReview`], [`Refusal::NoAssessment`] or [`Refusal::Void`] for an id that the
+    ///   snapshot doesn't have
     /// - [`Refusal::PackNotHere`] if the intent needs a framework that hasn't reached this device
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal>;
 }
@@ -76,13 +79,15 @@ impl Intent for Box<dyn Intent> {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Changeset {
     edits: Vec<Edit>,
-    /// Number of edits at the end that follow from the others, because another person gets questions.
+    /// Number of edits at the end that follow from the others, because another person gets
+    /// questions.
     implied: usize,
     cautions: Vec<Caution>,
 }
 
 impl Changeset {
-    /// Creates a changeset. It has a caution if an edit can't be undone and the clock is far from the history.
+    /// Creates a changeset. It has a caution if an edit can't be undone and the clock is far from
+    /// the history.
     pub(crate) fn new(context: &IntentContext<'_>, mut edits: Vec<Edit>) -> Self {
         let doubt =
             edits.iter().find_map(|it| context.workspace.clock_doubt_before(it, context.now));
@@ -92,7 +97,8 @@ impl Changeset {
         Self { edits, implied, cautions: doubt.map(Caution::Clock).into_iter().collect() }
     }
 
-    /// Creates a changeset that no intent has checked. It is for undo, which restores earlier values, and for tests.
+    /// Creates a changeset that no intent has checked. It is for undo, which restores earlier
+    /// values, and for tests.
     pub fn unchecked(edits: Vec<Edit>) -> Self {
         Self { edits, implied: 0, cautions: Vec::new() }
     }
@@ -103,7 +109,8 @@ impl Changeset {
         self
     }
 
-    /// Appends `next`, so that both are written in one transaction. Both have to be prepared from the same snapshot.
+    /// Appends `next`, so that both are written in one transaction. Both have to be prepared from
+    /// the same snapshot.
     #[must_use]
     pub fn then(mut self, mut next: Self) -> Self {
         // Implied edits are written once and last, so that they don't split a batch of guests.
@@ -145,7 +152,8 @@ impl Changeset {
     }
 }
 
-/// Checks that `answer` fits `question`, and that neither its test nor its evidence is dated after `today`.
+/// Checks that `answer` fits `question`, and that neither its test nor its evidence is dated after
+/// `today`.
 pub fn check_answer(
     framework: &Framework,
     question: &NodeId,

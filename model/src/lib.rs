@@ -1,24 +1,28 @@
-//! Domain model of Muster: everything that users enter, the frameworks that they answer, and everything that is computed
-//! from both. The code map in `ARCHITECTURE.md` says what each module holds.
+//! Domain model of Muster: everything that users enter, the frameworks that they answer, and
+//! everything that is computed from both. The code map in `ARCHITECTURE.md` says what each module
+//! holds.
 //!
-//! **Invariant:** no input or output, no clock and no randomness. No result depends on floating-point numbers or on the
-//! order of a hash map.
+//! **Invariant:** no input or output, no clock and no randomness. No result depends on
+//! floating-point numbers or on the order of a hash map.
 //!
 //! # Reading and writing
 //!
-//! Two kinds of data are stored. The [`control`] history decides who is a member, with which role, and which reviews
-//! are open. Each [`document`] holds content: one person's answers, or the decisions and the plan of an assessment.
+//! Two kinds of data are stored. The [`control`] history decides who is a member, with which role,
+//! and which reviews are open. Each [`document`] holds content: one person's answers, or the
+//! decisions and the plan of an assessment.
 //!
-//! A [`Workspace`](self::snapshot::Workspace) is a snapshot of both, with the result of each review. Front ends read nothing
-//! else. [`series`] compares its reviews.
+//! A [`Workspace`](self::snapshot::Workspace) is a snapshot of both, with the result of each
+//! review. Front ends read nothing else. [`series`] compares its reviews.
 //!
-//! A change begins as an [`Intent`](intent::Intent), which holds what the user asked for. Preparing it against a snapshot
-//! gives a [`Refusal`](rights::refusal::Refusal), or [edits](content::edit::Edit) with cautions for the user to accept. `muster_sync`
-//! stores the edits and publishes a new snapshot; its front page shows this round trip.
+//! A change begins as an [`Intent`](intent::Intent), which holds what the user asked for. Preparing
+//! it against a snapshot gives a [`Refusal`](rights::refusal::Refusal), or
+//! [edits](content::edit::Edit) with cautions for the user to accept. `muster_sync` stores the
+//! edits and publishes a new snapshot; its front page shows this round trip.
 //!
 //! # Example
 //!
-//! The score rises by one level between two reviews. That is progress if the same person answered both, and not otherwise.
+//! The score rises by one level between two reviews. That is progress if the same person answered
+//! both, and not otherwise.
 //!
 //! ```
 //! use muster_base::{

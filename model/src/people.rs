@@ -1,4 +1,5 @@
-//! Members, guests and their devices: inviting and removing them, their roles, and the questions that each one gets.
+//! Members, guests and their devices: inviting and removing them, their roles, and the questions
+//! that each one gets.
 
 mod add_guest;
 mod after_removal;

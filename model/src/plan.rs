@@ -1,4 +1,5 @@
-//! Work on the plan between two reviews. The stored form of an action is in [`content::action`](crate::content::action).
+//! Work on the plan between two reviews. The stored form of an action is in
+//! [`content::action`](crate::content::action).
 
 mod change_actions;
 mod follow_up;

@@ -1,17 +1,21 @@
-//! Rights: the only place that turns role, state and secrecy into yes or no. [`Workspace::may`] says what the user may
-//! do now, and [`Visibility`](crate::control::Visibility) what they may see.
+//! Rights: the only place that turns role, state and secrecy into yes or no. [`Workspace::may`]
+//! says what the user may do now, and [`Visibility`](crate::control::Visibility) what they may see.
 //!
-//! A blind review is *secret* until it is revealed. Closing it doesn't end that. While a review is secret,
-//! two rules hold:
+//! A blind review is *secret* until it is revealed. Closing it doesn't end that. While a review is
+//! secret, two rules hold:
 //!
 //! - On screen, a member sees the answers that [`Visibility`](crate::control::Visibility) allows.
-//! - Anything that can reach other people has no answers but its author's, and nothing computed from them. This covers
-//!   reports, exports, agreed answers, and answers that are carried into the next review.
+//! - Anything that can reach other people has no answers but its author's, and nothing computed
+//!   from them. This covers reports, exports, agreed answers, and answers that are carried into the
+//!   next review.
 //!
-//! [`Visible`](crate::snapshot::visible::Visible) applies both rules to the snapshot that views are made from.
+//! [`Visible`](crate::snapshot::visible::Visible) applies both rules to the snapshot that views are
+//! made from.
 //!
-//! Secrecy hides other people's answers. Where there are none to hide, the user has the result, the findings and every
-//! report without a reveal: see [`is_private`](crate::snapshot::ReviewContent::is_private). Agreed answers and signatures always need the reveal.
+//! Secrecy hides other people's answers. Where there are none to hide, the user has the result, the
+//! findings and every report without a reveal: see
+//! [`is_private`](crate::snapshot::ReviewContent::is_private). Agreed answers and signatures always
+//! need the reveal.
 
 mod answers;
 mod closed_reviews;
@@ -36,7 +40,8 @@ use crate::{
     snapshot::{Review, Workspace, conflict::ConflictSubject, warning::DeviceExit},
 };
 
-/// Something that a member may want to do. Front ends ask for it before they offer a control or read any input.
+/// Something that a member may want to do. Front ends ask for it before they offer a control or
+/// read any input.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Permission {
     // Assessments and reviews.
@@ -85,7 +90,8 @@ pub enum Permission {
     Comment(ReviewId),
     /// Choosing between the values of a conflict in a review.
     Resolve(ReviewId, ConflictSubject),
-    /// Choosing between conflicting values that aren't one member's own, such as those of an action.
+    /// Choosing between conflicting values that aren't one member's own, such as those of an
+    /// action.
     ChooseForGroup,
     /// Asking guests for their answers, and reminding members.
     Ask(ReviewId),
@@ -130,8 +136,8 @@ pub enum Permission {
     SetBaselines(Option<ReviewId>),
     /// Naming the author of reports, marking them, and giving job titles.
     Judge,
-    /// Writing the summary and the findings of this review, or acting on a finding. Every member can read them, so they
-    /// would disclose the answers of a secret review.
+    /// Writing the summary and the findings of this review, or acting on a finding. Every member
+    /// can read them, so they would disclose the answers of a secret review.
     WriteFindings(ReviewId),
     /// Adding, changing, dropping and removing actions.
     ChangePlan,
@@ -144,8 +150,8 @@ impl Workspace {
     ///
     /// # Errors
     ///
-    /// Returns the first obstacle: this device isn't a member's, the version differs, the role is too low, or the state
-    /// doesn't allow it.
+    /// Returns the first obstacle: this device isn't a member's, the version differs, the role is
+    /// too low, or the state doesn't allow it.
     #[expect(
         clippy::too_many_lines,
         clippy::match_same_arms,
@@ -293,12 +299,14 @@ impl Workspace {
         if is_undecided { Err(Refusal::Undecided) } else { Ok(()) }
     }
 
-    /// Returns whether the user is a facilitator or owner, also while the version of the workspace allows no change.
+    /// Returns whether the user is a facilitator or owner, also while the version of the workspace
+    /// allows no change.
     pub fn is_facilitating(&self) -> bool {
         self.current_role().is_ok_and(|it| it >= Role::Facilitator)
     }
 
-    /// Returns the user's role, or the reason why this device isn't a member's: not yet, or no longer.
+    /// Returns the user's role, or the reason why this device isn't a member's: not yet, or no
+    /// longer.
     pub(crate) fn current_role(&self) -> Result<Role, Refusal> {
         match &self.device_exit {
             Some(DeviceExit::Revoked) => Err(Refusal::DeviceRevoked),

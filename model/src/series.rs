@@ -1,4 +1,5 @@
-//! A series of reviews: its assessments and their settings, editions of its framework, and comparisons over time.
+//! A series of reviews: its assessments and their settings, editions of its framework, and
+//! comparisons over time.
 
 mod assessment;
 pub mod carry_over;

@@ -1,7 +1,9 @@
-//! The immutable snapshot that users are shown: folded control history, lanes, dossiers and results.
+//! The immutable snapshot that users are shown: folded control history, lanes, dossiers and
+//! results.
 //!
-//! **Invariant:** a snapshot is a pure function of the envelopes a device can open, in any order. Only in a dispute
-//! between owners does it depend on the side that the device follows. The user's [drafts] are added afterwards.
+//! **Invariant:** a snapshot is a pure function of the envelopes a device can open, in any order.
+//! Only in a dispute between owners does it depend on the side that the device follows. The user's
+//! [drafts] are added afterwards.
 //!
 //! Times “as claimed” come from the clock of the author's device, and aren't verified.
 
@@ -85,8 +87,8 @@ pub struct Workspace {
     pub compatibility: Compatibility,
     /// Member that this device belongs to; `None` before admission.
     pub me: Option<MemberId>,
-    /// Whether this device answers an invitation and knows of no admission yet. The snapshot then has only the inviter, the
-    /// user and one review, as the invitation describes them.
+    /// Whether this device answers an invitation and knows of no admission yet. The snapshot then
+    /// has only the inviter, the user and one review, as the invitation describes them.
     pub is_provisional: bool,
     /// The device for which the snapshot was built.
     pub device: DeviceId,
@@ -113,8 +115,8 @@ pub struct Workspace {
     pub reviews: BTreeMap<ReviewId, Arc<Review>>,
     /// Reviews that were removed. They can be restored.
     pub removed_reviews: BTreeMap<ReviewId, RemovedReview>,
-    /// Reviews in which this device can't decrypt some of the user's own answers, because another of the user's devices
-    /// wrote them.
+    /// Reviews in which this device can't decrypt some of the user's own answers, because another
+    /// of the user's devices wrote them.
     pub own_sealed_answers: BTreeSet<ReviewId>,
     /// Sign-offs by review; reviews without any are left out.
     pub sign_offs: BTreeMap<ReviewId, Lazy<SignOff>>,
@@ -128,8 +130,8 @@ pub struct Workspace {
     pub device_exit: Option<DeviceExit>,
 }
 
-/// Changes of this device's member in one review or dossier that don't count any more: a device was revoked, or the
-/// member was removed or got another role.
+/// Changes of this device's member in one review or dossier that don't count any more: a device was
+/// revoked, or the member was removed or got another role.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExpiredChanges {
     /// Review of the answers; `None` for decisions in the dossier of an assessment.
@@ -176,16 +178,16 @@ impl Workspace {
         self.members.get(&member).is_some_and(|it| it.guest)
     }
 
-    /// Returns the name of the person behind a join request. For a further device of a member it is the member's name,
-    /// else the name in the request.
+    /// Returns the name of the person behind a join request. For a further device of a member it is
+    /// the member's name, else the name in the request.
     pub fn requester_name<'a>(&'a self, request: &'a JoinRequest) -> &'a str {
         let member = self.invites.get(&request.invite).and_then(|it| it.member);
         let known = member.and_then(|it| self.members.get(&it));
         known.map_or(&request.name, |it| &it.name)
     }
 
-    /// Returns the members on whose devices the answers of `guest` are recorded. If none of these devices is left,
-    /// returns the members who recorded the answers that can be read here.
+    /// Returns the members on whose devices the answers of `guest` are recorded. If none of these
+    /// devices is left, returns the members who recorded the answers that can be read here.
     pub fn recorders(&self, guest: &Member) -> Vec<&Member> {
         let recorders = guest.devices.iter().filter_map(|it| it.recorder);
         let member_with_device = |recorder: DeviceId| {
@@ -223,10 +225,11 @@ impl Workspace {
         self.reviews.values().max_by_key(|it| (it.state != ReviewState::Closed, it.ordinal, it.id))
     }
 
-    /// Returns the reviews that a user may mean without naming one: the one opened last in each series of assessments.
+    /// Returns the reviews that a user may mean without naming one: the one opened last in each
+    /// series of assessments.
     ///
-    /// A *series* is the assessments with the same title and scope that use versions of the same framework. Closed
-    /// reviews are considered only if all reviews are closed.
+    /// A *series* is the assessments with the same title and scope that use versions of the same
+    /// framework. Closed reviews are considered only if all reviews are closed.
     pub fn current_reviews(&self) -> Vec<&Arc<Review>> {
         let is_running = |it: &Review| it.state != ReviewState::Closed;
         let is_any_running = self.reviews.values().any(|it| is_running(it));
@@ -270,10 +273,11 @@ pub struct RemovedReview {
     pub by: MemberId,
 }
 
-/// A review: one pass through an assessment, such as “2026 H2”, with its answers, decisions and result.
+/// A review: one pass through an assessment, such as “2026 H2”, with its answers, decisions and
+/// result.
 ///
-/// It dereferences to its content. That of an [unread](Self::is_unread) review is then loaded from disk, so a loop over all
-/// reviews should test their own fields first.
+/// It dereferences to its content. That of an [unread](Self::is_unread) review is then loaded from
+/// disk, so a loop over all reviews should test their own fields first.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Review {
     pub id: ReviewId,
@@ -290,9 +294,11 @@ pub struct Review {
     pub revealed: Option<Timestamp>,
     /// Set if the review was entered afterwards.
     pub date: Option<ReviewDate>,
-    /// Position among all reviews: the order of opening, except that one with a `date` precedes those of later days.
+    /// Position among all reviews: the order of opening, except that one with a `date` precedes
+    /// those of later days.
     pub ordinal: usize,
-    /// Day on which the age of evidence is judged: the `date`, else that of the reveal, else of the last answer that counts.
+    /// Day on which the age of evidence is judged: the `date`, else that of the reveal, else of the
+    /// last answer that counts.
     pub as_of: Date,
     /// Assigned dimensions or questions, by member.
     pub assignments: BTreeMap<MemberId, BTreeSet<NodeId>>,
@@ -300,7 +306,8 @@ pub struct Review {
     pub withheld: Option<visible::Seal>,
     /// Members whose late submission a facilitator can still accept.
     pub late_submissions: BTreeSet<MemberId>,
-    /// Accepted late submissions and excluded answers. A member with excluded answers has no lane and no assignments.
+    /// Accepted late submissions and excluded answers. A member with excluded answers has no lane
+    /// and no assignments.
     pub amendments: Vec<Amendment>,
     /// The corrections that began version 2 and each later one.
     pub corrections: Vec<Correction>,
@@ -328,13 +335,13 @@ impl DerefMut for Review {
 /// The part of a review that follows from its answers and its dossier.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct ReviewContent {
-    /// Whether secrecy has nothing to protect: only the user takes part, or also guests while no other person has
-    /// Muster or is invited. Its result then needs no reveal.
+    /// Whether secrecy has nothing to protect: only the user takes part, or also guests while no
+    /// other person has Muster or is invited. Its result then needs no reveal.
     pub is_private: bool,
     /// Settings that facilitators made for the review.
     pub settings: ReviewSettings,
-    /// Whether some answers that count are missing here or can't be decrypted. The result may then differ from the one
-    /// that other members see.
+    /// Whether some answers that count are missing here or can't be decrypted. The result may then
+    /// differ from the one that other members see.
     pub sealed: bool,
     /// Hash of framework, counted heads of every lane, and dossier; hexadecimal.
     pub inputs_hash: String,
@@ -349,8 +356,9 @@ pub struct ReviewContent {
     pub earlier: Arc<rating::EarlierJudgement>,
     /// The plan as it was signed. Only a review that was computed for its signature has it.
     pub signed_plan: Option<Arc<ActionPlan>>,
-    /// The result of the answers that this device can read; `None` without the framework pack, or if the review needs a
-    /// newer program. A finished review has the [signed one](signed_result), once all that it pins is here.
+    /// The result of the answers that this device can read; `None` without the framework pack, or
+    /// if the review needs a newer program. A finished review has the [signed one](signed_result),
+    /// once all that it pins is here.
     pub result: Option<Arc<ReviewOutcome>>,
     /// Set if this version calculates anything else than was signed.
     pub recalculation: Option<Recalculation>,
@@ -375,12 +383,14 @@ impl Review {
         self.date.is_some_and(|it| it.imported)
     }
 
-    /// Returns whether the result comes from imported scores for whole groups, so that no question has an answer.
+    /// Returns whether the result comes from imported scores for whole groups, so that no question
+    /// has an answer.
     pub fn rates_groups(&self) -> bool {
         self.result.as_ref().is_some_and(|it| !it.rated_groups.is_empty())
     }
 
-    /// Returns whether the lane of `member` holds the levels of a table that they imported, and not their opinion.
+    /// Returns whether the lane of `member` holds the levels of a table that they imported, and not
+    /// their opinion.
     pub fn is_source(&self, member: MemberId) -> bool {
         let states = self.lanes.get(&member).into_iter().flat_map(|it| it.answers.values());
         let mut answers = states.filter_map(|it| it.now.answer.as_ref());
@@ -444,7 +454,8 @@ impl Review {
             && !self.settings.asked_among(framework, vec![node]).is_empty()
     }
 
-    /// Returns the asked ones of a person's `assigned` questions, followed by the one that all people get.
+    /// Returns the asked ones of a person's `assigned` questions, followed by the one that all
+    /// people get.
     fn with_closing_question<'a>(
         &self,
         framework: &'a Framework,
@@ -460,7 +471,8 @@ impl Review {
         asked
     }
 
-    /// Returns the questions that are asked, in the order of `framework`: those of the baselines that aren't left out.
+    /// Returns the questions that are asked, in the order of `framework`: those of the baselines
+    /// that aren't left out.
     pub fn questions<'a>(
         &self,
         framework: &'a Framework,
@@ -469,7 +481,8 @@ impl Review {
     }
 }
 
-/// Ability of this device to decrypt a lane. It doesn't say whether the user may be shown the answers.
+/// Ability of this device to decrypt a lane. It doesn't say whether the user may be shown the
+/// answers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LaneAccess {
@@ -491,7 +504,8 @@ pub struct LaneView {
     pub submitted: Option<(Timestamp, Vec<EditId>)>,
     /// Current answers. Empty if sealed.
     pub answers: Arc<BTreeMap<NodeId, AnswerState>>,
-    /// Answers that count: as of the reveal or the closing once there was one, else the current ones.
+    /// Answers that count: as of the reveal or the closing once there was one, else the current
+    /// ones.
     pub counted: Arc<BTreeMap<NodeId, AnswerState>>,
     /// Notes on questions without an answer. Those of a guest are from an interview.
     pub notes: BTreeMap<NodeId, String>,
@@ -527,6 +541,6 @@ pub struct QuestionHistory {
     pub agreed: Vec<PastAgreement>,
 }
 
-/// Answers that were ever recorded for guests, by review, guest and question. Only questions with an answer are
-/// included.
+/// Answers that were ever recorded for guests, by review, guest and question. Only questions with
+/// an answer are included.
 pub type GuestHistory = BTreeMap<(ReviewId, MemberId, NodeId), Vec<PastAnswer>>;

@@ -85,8 +85,8 @@ fn append_durably(bencher: divan::Bencher<'_, '_>) {
     bencher.bench_local(|| next.next().map(|it| store.append_envelopes(it)));
 }
 
-/// Opens a log of 6,000 envelopes and verifies them by their marks: keyed hashes that record an earlier signature
-/// check.
+/// Opens a log of 6,000 envelopes and verifies them by their marks: keyed hashes that record an
+/// earlier signature check.
 #[divan::bench(sample_count = 20)]
 fn open_six_thousand(bencher: divan::Bencher<'_, '_>) {
     let Ok(folder) = tempfile::tempdir() else { return };

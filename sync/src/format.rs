@@ -1,4 +1,5 @@
-//! Keys, and the signed and encrypted formats that devices store and exchange. Nothing here uses a disk or a network.
+//! Keys, and the signed and encrypted formats that devices store and exchange. Nothing here uses a
+//! disk or a network.
 //!
 //! `PROTOCOL.md` explains how they fit together.
 

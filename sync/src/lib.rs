@@ -10,17 +10,19 @@
 //!
 //! # The path of a change
 //!
-//! A front end starts one node for its data directory, and uses it through a [`NodeHandle`](node::NodeHandle).
+//! A front end starts one node for its data directory, and uses it through a
+//! [`NodeHandle`](node::NodeHandle).
 //!
-//! 1. It prepares an intent against the latest snapshot, and [commits](node::NodeHandle::commit) the changeset.
+//! 1. It prepares an intent against the latest snapshot, and [commits](node::NodeHandle::commit)
+//!    the changeset.
 //! 2. The replica stores the edits in one transaction. They are on disk when the call returns.
-//! 3. They travel in signed envelopes: over iroh, through a folder, or in a bundle file. A device can pass on an
-//!    envelope that it has no key for.
+//! 3. They travel in signed envelopes: over iroh, through a folder, or in a bundle file. A device
+//!    can pass on an envelope that it has no key for.
 //! 4. A receiving replica verifies each envelope and applies it. Its node then
 //!    [publishes](node::NodeHandle::watch_state) a new snapshot.
 //!
-//! The replica, the engine and the folder take the time as an argument, so `tests/world` can simulate many devices in
-//! one thread.
+//! The replica, the engine and the folder take the time as an argument, so `tests/world` can
+//! simulate many devices in one thread.
 //!
 //! # Example
 //!

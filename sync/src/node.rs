@@ -1,7 +1,7 @@
 //! The node: one async task that owns all replicas and receives commands, network events and ticks.
 //!
-//! It performs the I/O. The rules are in the replica and the engine. The window and the command line use it through a
-//! [`NodeHandle`].
+//! It performs the I/O. The rules are in the replica and the engine. The window and the command
+//! line use it through a [`NodeHandle`].
 //!
 //! **Invariant:** only this module and its submodules read the clock.
 
@@ -39,23 +39,23 @@ use self::{
 pub use self::{handle::NodeHandle, pace::Pace};
 use crate::transport::folder::Urgency;
 
-/// Name of the folder for outgoing mails and reminders, in the folder of a workspace. It is deleted an hour after they were
-/// written, and whenever free text is erased.
+/// Name of the folder for outgoing mails and reminders, in the folder of a workspace. It is deleted
+/// an hour after they were written, and whenever free text is erased.
 pub const REQUESTS_FOLDER: &str = "requests";
 
-/// Returns the folder of `workspace` in `data_dir`. Everything that belongs to the workspace is kept there, and is
-/// deleted with it.
+/// Returns the folder of `workspace` in `data_dir`. Everything that belongs to the workspace is
+/// kept there, and is deleted with it.
 pub fn workspace_folder(data_dir: &Path, workspace: WorkspaceId) -> PathBuf {
     workspace_dir::WorkspaceDir::new(data_dir, workspace).folder().to_owned()
 }
 
-/// Starts the node on the current tokio runtime with every workspace in the data directory. Returns once all are
-/// available, and their folders are read.
+/// Starts the node on the current tokio runtime with every workspace in the data directory. Returns
+/// once all are available, and their folders are read.
 ///
 /// # Errors
 ///
-/// [`CommandError::DataDir`] if the data directory can't be listed. A damaged or locked workspace isn't an error: it is
-/// listed in [`NodeState::unopened`].
+/// [`CommandError::DataDir`] if the data directory can't be listed. A damaged or locked workspace
+/// isn't an error: it is listed in [`NodeState::unopened`].
 pub async fn start_node(options: NodeOptions) -> Result<NodeHandle, CommandError> {
     let handle = start_on_demand(options)?;
     handle.load_all().await?;
@@ -63,13 +63,14 @@ pub async fn start_node(options: NodeOptions) -> Result<NodeHandle, CommandError
     Ok(handle)
 }
 
-/// Starts like [`start_node`], but leaves [`NodeHandle::load`] and [`NodeHandle::read_folders`] to the caller. The state lists
-/// only the workspaces that were asked for.
+/// Starts like [`start_node`], but leaves [`NodeHandle::load`] and [`NodeHandle::read_folders`] to
+/// the caller. The state lists only the workspaces that were asked for.
 pub fn start_on_demand(options: NodeOptions) -> Result<NodeHandle, CommandError> {
     spawn_node(options, Loading::OnDemand)
 }
 
-/// Starts like [`start_node`], and returns while logs are still being read: [`NodeState::loading_count`] says how many.
+/// Starts like [`start_node`], and returns while logs are still being read:
+/// [`NodeState::loading_count`] says how many.
 #[expect(clippy::unused_async, reason = "it needs a runtime")]
 pub async fn open_node(options: NodeOptions) -> Result<NodeHandle, CommandError> {
     let handle = spawn_node(options, Loading::InBackground)?;

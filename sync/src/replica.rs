@@ -1,11 +1,12 @@
 //! One workspace on this device: its log, and all state that is derived from it.
 //!
-//! The log holds the envelopes of all devices in the order of their arrival. To *open* an envelope is to decrypt it. A
-//! *bare* envelope has no payload; `erasure` explains why. `keys::rule` explains the kinds of keys.
+//! The log holds the envelopes of all devices in the order of their arrival. To *open* an envelope
+//! is to decrypt it. A *bare* envelope has no payload; `erasure` explains why. `keys::rule`
+//! explains the kinds of keys.
 //!
-//! **Invariant:** local and remote changes take the same path: verified, appended to the log, opened if their keys are
-//! here, applied and shown. Only `unsent` edits are applied before they are in an envelope. Everything but the log can be
-//! rebuilt from it at any time.
+//! **Invariant:** local and remote changes take the same path: verified, appended to the log,
+//! opened if their keys are here, applied and shown. Only `unsent` edits are applied before they
+//! are in an envelope. Everything but the log can be rebuilt from it at any time.
 
 mod erasure;
 mod join;
@@ -154,7 +155,8 @@ struct DerivedState {
     packs: PackParts,
     /// Rows of each lane, dossier and stream of free text, up to `last_row`.
     stream_rows: BTreeMap<StreamId, Arc<StreamRecords>>,
-    /// Set during the first pass over the log, which decrypts no edits or free text; see [`stored_documents`].
+    /// Set during the first pass over the log, which decrypts no edits or free text; see
+    /// [`stored_documents`].
     is_first_pass: bool,
     /// Number of edits that were applied since lanes were last unloaded.
     loaded_edits: usize,
@@ -169,7 +171,8 @@ struct DerivedState {
     warnings: Vec<Warning>,
     /// Stand-in devices with which this device writes for guests.
     stand_ins: BTreeMap<DeviceId, Identity>,
-    /// The invitation that this device answers, until the control history has its keys and its submission.
+    /// The invitation that this device answers, until the control history has its keys and its
+    /// submission.
     sitting: Option<Box<Sitting>>,
     /// Number of times that the key for the free text of a sitting was replaced.
     reply_generation: u32,
@@ -226,8 +229,8 @@ impl std::fmt::Debug for Replica {
 }
 
 impl Replica {
-    /// Opens a workspace by reading its whole log. Fails if the store can't be read; an invalid record only causes a
-    /// warning.
+    /// Opens a workspace by reading its whole log. Fails if the store can't be read; an invalid
+    /// record only causes a warning.
     pub fn open(
         workspace: WorkspaceId,
         identity: Identity,
@@ -236,8 +239,8 @@ impl Replica {
         Self::open_with(Arc::new(SystemCrypto), workspace, identity, store, None)
     }
 
-    /// Opens a workspace with the given source of randomness. With `storage`, documents are stored, and they and old
-    /// reviews are loaded on demand.
+    /// Opens a workspace with the given source of randomness. With `storage`, documents are stored,
+    /// and they and old reviews are loaded on demand.
     pub fn open_with(
         crypto: Arc<dyn CryptoProvider>,
         workspace: WorkspaceId,
@@ -248,7 +251,8 @@ impl Replica {
         Self::unopened(crypto, workspace, identity, store, storage).start()
     }
 
-    /// Opens a copy in memory for a preview. Its snapshots can't load their unread reviews, and must not be passed on.
+    /// Opens a copy in memory for a preview. Its snapshots can't load their unread reviews, and
+    /// must not be passed on.
     pub(crate) fn open_preview(
         crypto: Arc<dyn CryptoProvider>,
         workspace: WorkspaceId,
@@ -321,7 +325,8 @@ impl Replica {
         &self.state.index
     }
 
-    /// Reads new records of the log: all of them at the start, later those that other processes wrote.
+    /// Reads new records of the log: all of them at the start, later those that other processes
+    /// wrote.
     ///
     /// A damaged record is skipped with a warning: peers still have it.
     pub fn refresh(&mut self) -> Result<(), StoreError> {
@@ -353,11 +358,13 @@ impl Replica {
             |page: &[LogRecord]| map_records(page, |it| (it.row, it.verify(workspace, &key)));
         self.read_applied_heads()?;
         self.read_sitting()?;
-        // These are read first, so that an edit which another process seals meanwhile is found twice and not missed.
+        // These are read first, so that an edit which another process seals meanwhile is found
+        // twice and not missed.
         let unsent = self.store.unsent_records()?;
         let mut page = self.read_page(self.state.last_row)?;
         let mut verified = Vec::new();
-        // While other threads verify a full page, this one indexes the previous page and reads the next.
+        // While other threads verify a full page, this one indexes the previous page and reads the
+        // next.
         while let Some(last) = page.get(PAGE - 1) {
             let previous = std::mem::take(&mut verified);
             page = rayon::in_place_scope(|scope| {
@@ -422,7 +429,8 @@ impl Replica {
         author == self.identity.device_id() || self.state.stand_ins.contains_key(&author)
     }
 
-    /// Stores a second copy of the records that this device wrote. A log that was just made or repaired has none.
+    /// Stores a second copy of the records that this device wrote. A log that was just made or
+    /// repaired has none.
     pub fn copy_own_records(&mut self) -> Result<(), StoreError> {
         let index = &self.state.index;
         let mut ids = Vec::new();
@@ -439,11 +447,12 @@ impl Replica {
         self.store.has_changed()
     }
 
-    /// Rebuilds the state if a lane key here came from an operation that has since lost its effect, for example because
-    /// its author had been removed. Content that was read with that key is sealed again.
+    /// Rebuilds the state if a lane key here came from an operation that has since lost its effect,
+    /// for example because its author had been removed. Content that was read with that key is
+    /// sealed again.
     ///
-    /// Also rebuilds it if a lane could not be loaded, because that lane looks empty, and if the real history has
-    /// reached a provisional replica.
+    /// Also rebuilds it if a lane could not be loaded, because that lane looks empty, and if the
+    /// real history has reached a provisional replica.
     fn rebuild_if_invalid(&mut self) -> Result<(), StoreError> {
         let read = self.read_needed_reviews();
         self.state.note_failed_read(read);
@@ -458,7 +467,8 @@ impl Replica {
         }
     }
 
-    /// Returns records by id until their length reaches `budget`, and the number of ids that were looked up.
+    /// Returns records by id until their length reaches `budget`, and the number of ids that were
+    /// looked up.
     pub fn read_records(
         &mut self,
         ids: &[EnvelopeId],
@@ -480,7 +490,8 @@ impl Replica {
         Ok((records, looked_up))
     }
 
-    /// Returns the record of an envelope. Peers may also request a placeholder id, which gives the bare record.
+    /// Returns the record of an envelope. Peers may also request a placeholder id, which gives the
+    /// bare record.
     fn read_record(&mut self, id: &EnvelopeId) -> Result<Option<Vec<u8>>, StoreError> {
         match self.store.read_record(*id)? {
             None if self.state.index.missing_payloads() > 0 => {
@@ -490,7 +501,8 @@ impl Replica {
         }
     }
 
-    /// Adds an envelope of the log to the state. [`process_pending`](Self::process_pending) does the rest.
+    /// Adds an envelope of the log to the state. [`process_pending`](Self::process_pending) does
+    /// the rest.
     fn apply_envelope(&mut self, envelope: VerifiedEnvelope) {
         let header = envelope.header();
         let id = envelope.id();
@@ -503,8 +515,9 @@ impl Replica {
         if envelope.is_bare() && (index.contains(&id) || !erasures.add_bare(header.stream, entry)) {
             return;
         }
-        // A bare envelope (one without payload) counts as complete only if its content was erased. Otherwise it is
-        // indexed as a placeholder, so that the payload is still requested from peers.
+        // A bare envelope (one without payload) counts as complete only if its content was erased.
+        // Otherwise it is indexed as a placeholder, so that the payload is still requested from
+        // peers.
         if !envelope.is_bare() || erasures.is_erased(&envelope) {
             if !index.insert(entry) {
                 return;
@@ -517,8 +530,9 @@ impl Replica {
             erasures.add_complete(&envelope);
         }
         quota.count_record(Some(author), envelope.record().len());
-        // Content is opened only after its predecessor in its author's log, so one arrival can release several. The
-        // control history has an order of its own, and doesn't wait: a missing answer must not hold up an admission.
+        // Content is opened only after its predecessor in its author's log, so one arrival can
+        // release several. The control history has an order of its own, and doesn't wait: a missing
+        // answer must not hold up an admission.
         let control = is_control.then(|| envelope.clone());
         let mut released = device_logs.add_envelope(envelope, views);
         released.retain(|it| !it.header().kind.is_control());
@@ -552,8 +566,8 @@ impl Replica {
         }
     }
 
-    /// Opens envelopes of free text, or keeps them until their keys come. They are most of a log, and nothing
-    /// depends on their order, so they are decrypted in parallel.
+    /// Opens envelopes of free text, or keeps them until their keys come. They are most of a log,
+    /// and nothing depends on their order, so they are decrypted in parallel.
     fn open_free_text(&mut self, envelopes: Vec<VerifiedEnvelope>) {
         let keyring = &self.state.keys.keyring;
         let texts = map_records(&envelopes, |envelope| {
@@ -664,8 +678,9 @@ impl Replica {
         is_any
     }
 
-    /// Applies pending edits to lanes and dossiers. A dossier edit waits until the control history names the key that
-    /// sealed it. Only then will all members get that key, and so see the same dossier.
+    /// Applies pending edits to lanes and dossiers. A dossier edit waits until the control history
+    /// names the key that sealed it. Only then will all members get that key, and so see the same
+    /// dossier.
     fn apply_edits(&mut self) {
         let DerivedState { pending_edits, views, loaded_edits, unread, .. } = &mut self.state;
         if pending_edits.is_empty() {
@@ -740,12 +755,14 @@ impl Replica {
         self.state.views.history(review, question, of)
     }
 
-    /// Returns all answers that were recorded for guests in reviews that are neither revealed nor closed.
+    /// Returns all answers that were recorded for guests in reviews that are neither revealed nor
+    /// closed.
     pub fn guest_history(&self) -> GuestHistory {
         self.state.views.guest_history()
     }
 
-    /// Returns the number of envelopes that this device can't decrypt. Free text and replies aren't counted: most are for others.
+    /// Returns the number of envelopes that this device can't decrypt. Free text and replies aren't
+    /// counted: most are for others.
     pub fn sealed_count(&self) -> usize {
         self.state
             .sealed
@@ -755,7 +772,8 @@ impl Replica {
             .count()
     }
 
-    /// Returns a local value: data of this device that is never exchanged, such as its network mode.
+    /// Returns a local value: data of this device that is never exchanged, such as its network
+    /// mode.
     pub fn read_local_value(&mut self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
         self.store.read_local_value(name)
     }
@@ -795,7 +813,8 @@ impl Replica {
         &mut self,
         read_log: fn(&mut Self) -> Result<(), StoreError>,
     ) -> Result<(), StoreError> {
-        // Nothing is loaded on demand after that has failed, and the recovery code has to open all that it can.
+        // Nothing is loaded on demand after that has failed, and the recovery code has to open all
+        // that it can.
         self.reads_all |= self.state.lacks_document() || self.recovery.is_some();
         self.state = DerivedState::new(self.workspace, &self.own_identity, &self.crypto);
         if let Some(code) = &self.recovery {
@@ -814,8 +833,8 @@ impl Replica {
         self.state.views.control()
     }
 
-    /// Returns the member that this device writes as: its own, or a guest while [`Self::run_as`] uses a stand-in
-    /// device.
+    /// Returns the member that this device writes as: its own, or a guest while [`Self::run_as`]
+    /// uses a stand-in device.
     fn me(&self) -> Option<MemberId> {
         self.control().current_member_of(&self.identity.device_id()).map(|it| it.id)
     }
@@ -824,8 +843,8 @@ impl Replica {
         self.control().role_of(&self.identity.device_id())
     }
 
-    /// Returns a function that tells whether this device has a key of a member's lane in a review, and may use it. A
-    /// former facilitator still has keys of a blind review.
+    /// Returns a function that tells whether this device has a key of a member's lane in a review,
+    /// and may use it. A former facilitator still has keys of a blind review.
     fn lanes_with_keys(&self) -> impl Fn(ReviewId, MemberId) -> bool + use<> {
         let mut readable = BTreeSet::new();
         for (review, folded) in &self.control().reviews {
@@ -841,8 +860,9 @@ impl Replica {
     }
 }
 
-/// Returns `false` if `op` names a key that members can't pass on: one that its author may not hold, or that of a second
-/// genesis. Those who got such a key would build on an operation that the others never read.
+/// Returns `false` if `op` names a key that members can't pass on: one that its author may not
+/// hold, or that of a second genesis. Those who got such a key would build on an operation that the
+/// others never read.
 fn may_name_key(envelope: &VerifiedEnvelope, op: &ControlOp, workspace: WorkspaceId) -> bool {
     if let ControlOp::ChangeKey { key, .. } = op {
         return *key == envelope.header().key;
@@ -850,8 +870,8 @@ fn may_name_key(envelope: &VerifiedEnvelope, op: &ControlOp, workspace: Workspac
     !matches!(op, ControlOp::Genesis { .. }) || envelope.id().as_bytes() == workspace.as_bytes()
 }
 
-/// Maps `records` with `work`, keeping their order. Only long lists are mapped in parallel, because waking other
-/// threads can take long on a busy machine.
+/// Maps `records` with `work`, keeping their order. Only long lists are mapped in parallel, because
+/// waking other threads can take long on a busy machine.
 fn map_records<T: Sync, R: Send>(records: &[T], work: impl Fn(&T) -> R + Sync + Send) -> Vec<R> {
     if records.len() < MIN_PARALLEL {
         records.iter().map(work).collect()

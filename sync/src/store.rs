@@ -1,9 +1,11 @@
-//! The log of a workspace: envelopes are appended and never removed. A record is only replaced to drop its payload when
-//! its free text is erased, or to add a payload that was missing.
+//! The log of a workspace: envelopes are appended and never removed. A record is only replaced to
+//! drop its payload when its free text is erased, or to add a payload that was missing.
 //!
-//! Beside the envelopes it holds the *unsent edits* of this device, until they are put into envelopes.
+//! Beside the envelopes it holds the *unsent edits* of this device, until they are put into
+//! envelopes.
 //!
-//! **Invariant:** what a successful [`EnvelopeStore::commit`] covers is on disk; a failed one leaves nothing behind.
+//! **Invariant:** what a successful [`EnvelopeStore::commit`] covers is on disk; a failed one
+//! leaves nothing behind.
 
 use std::io;
 
@@ -76,16 +78,16 @@ pub struct LogRecord {
     pub record: Vec<u8>,
     /// The id under which it is stored.
     pub id: Option<EnvelopeId>,
-    /// MAC of id and record under this device's local key, stored after the signature was checked. It spares checking the
-    /// signature again at each start.
+    /// MAC of id and record under this device's local key, stored after the signature was checked.
+    /// It spares checking the signature again at each start.
     pub mark: Option<[u8; 32]>,
 }
 
 impl LogRecord {
     /// Verifies the record: by its `mark` if it has a valid one, otherwise by its signature.
     ///
-    /// A mark can't be made without `key`, so an altered file is detected either way. Checking a mark takes a few
-    /// microseconds, and a signature about forty.
+    /// A mark can't be made without `key`, so an altered file is detected either way. Checking a
+    /// mark takes a few microseconds, and a signature about forty.
     pub fn verify(
         &self,
         workspace: WorkspaceId,
@@ -105,7 +107,8 @@ impl LogRecord {
 
 /// Storage of one workspace's envelopes, and of a few local values of this device.
 pub trait EnvelopeStore: Send {
-    /// Begins a write transaction, which excludes other writers. Waits some seconds if another process is writing.
+    /// Begins a write transaction, which excludes other writers. Waits some seconds if another
+    /// process is writing.
     fn begin(&mut self) -> Result<(), StoreError>;
 
     /// Commits the transaction. On return all of it is on disk; on error nothing is.
@@ -116,23 +119,25 @@ pub trait EnvelopeStore: Send {
 
     /// Appends envelopes in order, and returns whether each was new.
     ///
-    /// Between [`Self::begin`] and [`Self::commit`] it is part of that transaction. Otherwise the envelopes are on disk
-    /// on return. After an error only [`Self::rollback`] is allowed.
+    /// Between [`Self::begin`] and [`Self::commit`] it is part of that transaction. Otherwise the
+    /// envelopes are on disk on return. After an error only [`Self::rollback`] is allowed.
     fn append_envelopes(&mut self, envelopes: &[VerifiedEnvelope])
     -> Result<Vec<bool>, StoreError>;
 
-    /// Stores the records `ids` a second time, so that they survive damage to the file. Part of the open transaction,
-    /// else on disk on return.
+    /// Stores the records `ids` a second time, so that they survive damage to the file. Part of the
+    /// open transaction, else on disk on return.
     fn copy_records(&mut self, ids: &[EnvelopeId]) -> Result<(), StoreError>;
 
-    /// Replaces the record of each envelope with the same id. Part of the open transaction, else on disk on return.
+    /// Replaces the record of each envelope with the same id. Part of the open transaction, else on
+    /// disk on return.
     fn replace_envelopes(&mut self, envelopes: &[VerifiedEnvelope]) -> Result<(), StoreError>;
 
-    /// Removes the remains of replaced records from the file. Refused during a transaction, and while another process
-    /// reads.
+    /// Removes the remains of replaced records from the file. Refused during a transaction, and
+    /// while another process reads.
     fn wipe_replaced(&mut self) -> Result<(), StoreError>;
 
-    /// Returns up to `limit` records after `row`, in order; including those that other processes appended.
+    /// Returns up to `limit` records after `row`, in order; including those that other processes
+    /// appended.
     ///
     /// Only [`LogRecord::verify`] tells whether a record is unchanged.
     fn records_after(&mut self, row: u64, limit: usize) -> Result<Vec<LogRecord>, StoreError>;
@@ -140,13 +145,16 @@ pub trait EnvelopeStore: Send {
     /// Returns the record of the envelope `id`, if it is here and its checksum is valid.
     fn read_record(&mut self, id: EnvelopeId) -> Result<Option<Vec<u8>>, StoreError>;
 
-    /// Stores the record of an unsent edit twice, unless it is here. Part of the open transaction, else on disk on return.
+    /// Stores the record of an unsent edit twice, unless it is here. Part of the open transaction,
+    /// else on disk on return.
     fn add_unsent(&mut self, record: &[u8]) -> Result<(), StoreError>;
 
-    /// Removes unsent edits with their copies. Part of the open transaction, else on disk on return.
+    /// Removes unsent edits with their copies. Part of the open transaction, else on disk on
+    /// return.
     fn remove_unsent(&mut self, ids: &[EnvelopeId]) -> Result<(), StoreError>;
 
-    /// Returns the records of the unsent edits, the oldest first; including those that other processes added.
+    /// Returns the records of the unsent edits, the oldest first; including those that other
+    /// processes added.
     fn unsent_records(&mut self) -> Result<Vec<LogRecord>, StoreError>;
 
     /// Returns whether another process wrote since the last call.

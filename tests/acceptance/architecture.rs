@@ -1,5 +1,5 @@
-//! Architecture rules that the compiler can't check: the dependencies of the packages, and the names that a module may
-//! use. `ARCHITECTURE.md` explains them.
+//! Architecture rules that the compiler can't check: the dependencies of the packages, and the
+//! names that a module may use. `ARCHITECTURE.md` explains them.
 
 use std::{
     collections::BTreeSet,
@@ -141,8 +141,8 @@ const RULES: &[Rule] = &[
     Rule { scope: PACKAGES, names: &["getrandom"], allowed_in: &["sync/src/format/randomness.rs"] },
     // One package contains the cipher.
     Rule { scope: PACKAGES, names: &["chacha20poly1305"], allowed_in: &["sync/cipher"] },
-    // These entry points take an injected source of randomness. Outside their modules, only the simulation in
-    // `tests/world` may use them.
+    // These entry points take an injected source of randomness. Outside their modules, only the
+    // simulation in `tests/world` may use them.
     Rule {
         scope: PACKAGES,
         names: &["Replica::open_with", "prepare_with", "verify_with", "CryptoProvider"],
@@ -250,7 +250,8 @@ const PAGES: &[&str] =
 /// The modules of the window that connect the pages.
 const ABOVE_PAGES: &[&str] = &["app", "shell"];
 
-/// Returns the text from the beginning of each path in a group in braces, or `path` if it is no group.
+/// Returns the text from the beginning of each path in a group in braces, or `path` if it is no
+/// group.
 fn branches(path: &str) -> Vec<&str> {
     let Some(group) = path.strip_prefix('{') else { return vec![path] };
     let mut found = vec![group];
@@ -267,8 +268,8 @@ fn branches(path: &str) -> Vec<&str> {
     found.into_iter().map(str::trim_start).filter(|it| !it.starts_with('}')).collect()
 }
 
-/// Returns the names that `code` takes from the module `parent`, which lies `depth` levels above it. The root of the crate
-/// has the empty path.
+/// Returns the names that `code` takes from the module `parent`, which lies `depth` levels above
+/// it. The root of the crate has the empty path.
 fn names_from<'a>(parent: &[&str], code: &'a str, depth: usize) -> Vec<&'a str> {
     let after = |start: &str| -> Vec<_> { code.split(start).skip(1).flat_map(branches).collect() };
     let mut paths = after("crate::");
@@ -377,7 +378,8 @@ fn product_code(prefix: &str) -> Vec<(String, String)> {
     sources.map(|it| (it.path, without_tests(&it.code))).collect()
 }
 
-/// Returns whether an event ends with a message without placeholders. `call` is the text after `tracing::`.
+/// Returns whether an event ends with a message without placeholders. `call` is the text after
+/// `tracing::`.
 fn has_literal_message(call: &str) -> bool {
     let [fields, message, rest] = call.splitn(3, '"').collect::<Vec<_>>()[..] else { return false };
     let is_in_call = fields.matches('(').count() == fields.matches(')').count() + 1;
@@ -436,7 +438,8 @@ fn values_are_encoded_by_the_shared_functions() {
     assert!(problems.is_empty(), "use `muster_base::encoding` in {problems:?}");
 }
 
-/// Clippy finds these by type, however they are spelled. A front end's file replaces the root's, so it must repeat that.
+/// Clippy finds these by type, however they are spelled. A front end's file replaces the root's, so
+/// it must repeat that.
 #[test]
 fn the_lints_of_both_front_ends_forbid_reading_a_role() {
     let read = |folder: &str| fs::read_to_string(root().join(folder).join(".clippy.toml")).unwrap();
@@ -451,7 +454,8 @@ fn the_lints_of_both_front_ends_forbid_reading_a_role() {
     }
 }
 
-/// `Visible` has no secret answers, so no view needs a check. These names would get round it, or repeat its rule.
+/// `Visible` has no secret answers, so no view needs a check. These names would get round it, or
+/// repeat its rule.
 #[test]
 fn front_ends_neither_reach_hidden_answers_nor_decide_what_is_hidden() {
     let names =
@@ -503,7 +507,8 @@ fn is_product(path: &str) -> bool {
     path.contains("/src/") && !is_test
 }
 
-/// Packages and the dependencies that they must not have. A name also stands for those that begin with it.
+/// Packages and the dependencies that they must not have. A name also stands for those that begin
+/// with it.
 const FORBIDDEN_DEPENDENCIES: &[(&[&str], &[&str])] = &[
     (
         &["model", "model/base", "model/scoring", "model/formats"],

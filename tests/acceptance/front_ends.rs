@@ -1,8 +1,9 @@
-//! The window and the command line behave alike: a use case has the same doubts and cautions in both, stores the same
-//! changes and has the same outcome, or is refused for the same reason.
+//! The window and the command line behave alike: a use case has the same doubts and cautions in
+//! both, stores the same changes and has the same outcome, or is refused for the same reason.
 //!
-//! The cases are the rows of `front_ends/table.txt`, which explains its format. Each front end plays a row on its own
-//! copy of a data folder. `MUSTER_ROWS=WORDS` selects the rows whose first line contains these words.
+//! The cases are the rows of `front_ends/table.txt`, which explains its format. Each front end
+//! plays a row on its own copy of a data folder. `MUSTER_ROWS=WORDS` selects the rows whose first
+//! line contains these words.
 
 mod attribution;
 mod changes;
@@ -217,7 +218,8 @@ fn run_commands(row: &Row, fixture: &Path, device: &Device, before: &Snapshot<'_
         }
         let output = run(device, fixture, &words);
         assert_eq!(output.code, 0, "{words:?}: {output:?}");
-        // A further line of the question begins with a headline or is advice. Only headlines are repeated after --yes.
+        // A further line of the question begins with a headline or is advice. Only headlines are
+        // repeated after --yes.
         let beginnings = question.lines().filter_map(|it| it.split(". ").next());
         let repeated = beginnings
             .map(|it| it.trim_end_matches('.'))

@@ -1,8 +1,8 @@
-//! The files that released versions wrote still open, with the same answers and the same fingerprint. Those of
-//! 0.2.0, from before the formats were frozen, are refused.
+//! The files that released versions wrote still open, with the same answers and the same
+//! fingerprint. Those of 0.2.0, from before the formats were frozen, are refused.
 //!
-//! A failure here is a fault of the program: never make the data of a released version again. No test depends on the
-//! day or the time zone.
+//! A failure here is a fault of the program: never make the data of a released version again. No
+//! test depends on the day or the time zone.
 
 mod edition;
 mod findings;
@@ -60,7 +60,8 @@ impl Golden {
         device
     }
 
-    /// Checks the signature, the result, the answers, the comments and the attached file of the finished review.
+    /// Checks the signature, the result, the answers, the comments and the attached file of the
+    /// finished review.
     fn assert_first_review(&self, device: &Device) {
         let verified = offline(device, &["verify"]);
         assert_eq!(verified["ok"], true, "{verified}");

@@ -1,4 +1,5 @@
-//! Translations: the window shows no text that bypasses `tr!`, and every message exists in every language.
+//! Translations: the window shows no text that bypasses `tr!`, and every message exists in every
+//! language.
 
 mod data_files;
 mod source;
@@ -60,10 +61,12 @@ const TRANSLATED: &[&str] = &[
 /// Exceptions that still have to be translated. The list must not grow.
 const NOT_YET_TRANSLATED: &[&str] = &[];
 
-/// Beginning of the keys that only the translations have: the English is the `Display` text of an error.
+/// Beginning of the keys that only the translations have: the English is the `Display` text of an
+/// error.
 const WITHOUT_ENGLISH: &str = "errors-";
 
-/// Files whose string literals are formats, file names, logs or words to parse, and no texts for users.
+/// Files whose string literals are formats, file names, logs or words to parse, and no texts for
+/// users.
 const MARKUP: &[&str] = &[
     "core/src/charts/svg.rs",
     "core/src/import/file_kind.rs",
@@ -76,7 +79,8 @@ const MARKUP: &[&str] = &[
     "core/src/text/rich_text.rs",
 ];
 
-/// Calls whose arguments users never see: ids, logs, search patterns, messages for developers. `#` is an attribute.
+/// Calls whose arguments users never see: ids, logs, search patterns, messages for developers. `#`
+/// is an attribute.
 const INVISIBLE: &[&str] = &[
     "#",
     ".add_filter",
@@ -233,8 +237,8 @@ fn read_messages(language: &str) -> Messages {
     messages
 }
 
-/// Returns whether `text` contains words: two adjacent letters outside of placeholders. Command lines are the
-/// same in every language.
+/// Returns whether `text` contains words: two adjacent letters outside of placeholders. Command
+/// lines are the same in every language.
 fn has_words(text: &str) -> bool {
     if text.starts_with("muster ") {
         return false;

@@ -1,4 +1,5 @@
-//! Tests of the whole program, by subject, with one module per promise to the user. All are compiled into one binary.
+//! Tests of the whole program, by subject, with one module per promise to the user. All are
+//! compiled into one binary.
 
 // Clippy allows `unwrap` in helper functions only in a module for tests.
 #![cfg(test)]

@@ -1,8 +1,9 @@
 //! Checks the maturity indicator levels (MIL) of C2M2: each domain has a level from 0 to 3.
 //!
-//! Each practice belongs to a level from 1 to 3, and is not (`NI`), partially (`PI`), largely (`LI`) or fully (`FI`)
-//! implemented. A domain reaches a level if all its practices up to this level are at least largely implemented. A test
-//! case gives the answers that differ from a default: `{"default": "FI", "responses": {"ASSET-1f": "NI"}}`.
+//! Each practice belongs to a level from 1 to 3, and is not (`NI`), partially (`PI`), largely
+//! (`LI`) or fully (`FI`) implemented. A domain reaches a level if all its practices up to this
+//! level are at least largely implemented. A test case gives the answers that differ from a
+//! default: `{"default": "FI", "responses": {"ASSET-1f": "NI"}}`.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! Checks the scores and compliance results that CISO Assistant computes from items and questionnaires.
+//! Checks the scores and compliance results that CISO Assistant computes from items and
+//! questionnaires.
 //!
 //! One shortened case of each list:
 //!
@@ -53,7 +54,8 @@ fn scores_and_results_are_those_of_ciso_assistant() {
 
 /// A test case of `aggregate_cases`: scores of the items in a tree, and how they are combined.
 ///
-/// Its framework has one question for the score of each item, and one for the score of its documentation.
+/// Its framework has one question for the score of each item, and one for the score of its
+/// documentation.
 struct ScoreCase<'a> {
     /// Groups by name. Each contains further groups by name, or a list of items.
     tree: &'a Value,
@@ -61,8 +63,8 @@ struct ScoreCase<'a> {
     weights: &'a Value,
     /// Lowest and highest score.
     scale: &'a Value,
-    /// `method`; `item_scales`, the ranges of items that differ from `scale`; and `na_as_target`, with which “not
-    /// applicable” counts as the target of the item.
+    /// `method`; `item_scales`, the ranges of items that differ from `scale`; and `na_as_target`,
+    /// with which “not applicable” counts as the target of the item.
     options: &'a Value,
     /// Scores by item: a number, `null` or `"NA"`.
     answers: &'a Map<String, Value>,
@@ -87,8 +89,8 @@ impl<'a> ScoreCase<'a> {
         }
     }
 
-    /// Builds the framework, with the measures `score`, `documentation` and `maturity`. The last two exist only if the
-    /// documentation is scored; `maturity` is the mean of the others.
+    /// Builds the framework, with the measures `score`, `documentation` and `maturity`. The last
+    /// two exist only if the documentation is scored; `maturity` is the mean of the others.
     fn build_framework(&self) -> Framework {
         let mut measures = self.measures("score");
         if self.documentation.is_some() {
@@ -142,8 +144,8 @@ impl<'a> ScoreCase<'a> {
         item_scales.chain([("all".to_owned(), scale_within(self.scale))]).collect()
     }
 
-    /// Returns the measures for questions with a tag, `score` or `documentation`, truncated to one digit. Missing
-    /// scores are skipped, missing documentation counts as zero.
+    /// Returns the measures for questions with a tag, `score` or `documentation`, truncated to one
+    /// digit. Missing scores are skipped, missing documentation counts as zero.
     fn measures(&self, tag: &str) -> Vec<Value> {
         let na = if self.options["na_as_target"] == json!(true) { "as_target" } else { "exclude" };
         let blank = if tag == "score" { json!("skip") } else { json!("worst") };
@@ -161,8 +163,9 @@ impl<'a> ScoreCase<'a> {
                 "where": {"tag": tag}, "normalise": true, "denormalise": true, "scale": "all", "round": round}))]
             }
             "average_of_averages" => {
-                // The value of a group is the mean of the items or groups directly below it. The overall score is the
-                // mean of all groups of one level, each with the same weight: of the second level if there is one.
+                // The value of a group is the mean of the items or groups directly below it. The
+                // overall score is the mean of all groups of one level, each with the same weight:
+                // of the second level if there is one.
                 let level = group_levels(self.tree).min(2);
                 let groups = measure(
                     json!({"id": format!("{tag}-groups"), "at": "group", "of": "children", "op": "mean"}),
@@ -207,7 +210,8 @@ fn group_levels(tree: &Value) -> u32 {
     tree.as_object().map_or(0, |map| 1 + map.values().map(group_levels).max().unwrap_or(0))
 }
 
-/// Checks the overall scores of a tree of items, those of its groups, and the highest score that it can reach.
+/// Checks the overall scores of a tree of items, those of its groups, and the highest score that it
+/// can reach.
 fn check_score(file: &Value, case: &Value) -> Result<(), String> {
     let score_case = ScoreCase::read(file, &case["input"]);
     let expected = &case["expected"];
@@ -230,10 +234,11 @@ fn check_score(file: &Value, case: &Value) -> Result<(), String> {
 const RESULTS: [(&str, &str); 3] =
     [("non_compliant", "0"), ("partially_compliant", "0.5"), ("compliant", "1")];
 
-/// Builds a review with the questions `q0`, `q1` …, which are answered with these compliance results.
+/// Builds a review with the questions `q0`, `q1` …, which are answered with these compliance
+/// results.
 ///
-/// The overall result is a rung of the ladder `result`: “compliant” if all results are, “partially compliant” if one is
-/// at least that, else “non-compliant”.
+/// The overall result is a rung of the ladder `result`: “compliant” if all results are, “partially
+/// compliant” if one is at least that, else “non-compliant”.
 fn review_of_results(results: &[Value]) -> TestReview {
     let options: Vec<Value> = RESULTS
         .iter()
@@ -274,7 +279,8 @@ fn combined_result(review: &TestReview) -> Option<String> {
     reached_rung(&outcome, "result", "").map(str::to_owned)
 }
 
-/// Checks that a text such as `true` or `Compliant` is read as a compliance result, and any other text as none.
+/// Checks that a text such as `true` or `Compliant` is read as a compliance result, and any other
+/// text as none.
 fn check_parsed_result(case: &Value) -> Result<(), String> {
     let text = case["input"].as_str().unwrap().to_lowercase();
     let result = match text.as_str() {
@@ -290,7 +296,8 @@ fn check_parsed_result(case: &Value) -> Result<(), String> {
     check_text("result", is_valid.then_some(result), &case["expected"])
 }
 
-/// Checks the score and result of a questionnaire, in which every chosen answer has a score and a result.
+/// Checks the score and result of a questionnaire, in which every chosen answer has a score and a
+/// result.
 fn check_questionnaire(case: &Value) -> Result<(), String> {
     let input = &case["input"];
     let expected = &case["expected"];
@@ -311,8 +318,8 @@ fn check_questionnaire(case: &Value) -> Result<(), String> {
     Ok(())
 }
 
-/// Builds a review with a question for each of these scores; null means that it isn't answered. The measure `score` is
-/// their weighted mean, in which each score counts as `highest` at most.
+/// Builds a review with a question for each of these scores; null means that it isn't answered. The
+/// measure `score` is their weighted mean, in which each score counts as `highest` at most.
 fn review_of_scores(scores: &[Value], weights: &[&Value], highest: Option<&Exact>) -> TestReview {
     let nodes = (0..).zip(weights).map(|(index, weight): (usize, _)| {
         question(&format!("q{index}"), "score", json!({"weight": weight}))
@@ -334,11 +341,15 @@ fn review_of_scores(scores: &[Value], weights: &[&Value], highest: Option<&Exact
     review
 }
 
-/// Checks whether a question is asked if it depends on which answers were given to another, multiple-choice question.
+/// Checks whether a question is asked if it depends on which answers were given to another,
+/// multiple-choice question.
 ///
-/// In Muster, a respondent chooses only one option, so the condition of the dependent question, `target`, is imitated:
-/// - “All of A and B” becomes a chain of yes-or-no questions: B is asked if A is “yes”, and `target` if B is “yes”.
-/// - “Any of A and B” depends on the question `choice`, where a different respondent gives each of the answers.
+/// In Muster, a respondent chooses only one option, so the condition of the dependent question,
+/// `target`, is imitated:
+/// - “All of A and B” becomes a chain of yes-or-no questions: B is asked if A is “yes”, and
+///   `target` if B is “yes”.
+/// - “Any of A and B” depends on the question `choice`, where a different respondent gives each of
+///   the answers.
 /// - An unknown condition depends on the question `never`, which isn't answered.
 fn check_visibility(case: &Value) -> Result<(), String> {
     let rule = &case["input"]["depends_on"];
@@ -381,7 +392,8 @@ fn check_visibility(case: &Value) -> Result<(), String> {
     if Some(is_asked) == case["expected"].as_bool() { Ok(()) } else { Err(format!("{source:?}")) }
 }
 
-/// Checks the outcomes that apply to a sum of scores. Each rule has a name and a condition: `score_sum >= 5`, or `true`.
+/// Checks the outcomes that apply to a sum of scores. Each rule has a name and a condition:
+/// `score_sum >= 5`, or `true`.
 fn check_outcomes(case: &Value) -> Result<(), String> {
     let input = &case["input"];
     let rungs: Vec<Value> = input["rules"]

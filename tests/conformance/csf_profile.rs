@@ -1,8 +1,8 @@
 //! Checks published NIST CSF assessments with a current and a target profile.
 //!
-//! Every item has a score from 0 to 10 and a target. The reports give a mean score and a rating for each function of the
-//! CSF (such as GV, “Govern”), an overall rating that also depends on open audit findings, and bands for the scores, such
-//! as “Minimally Acceptable”.
+//! Every item has a score from 0 to 10 and a target. The reports give a mean score and a rating for
+//! each function of the CSF (such as GV, “Govern”), an overall rating that also depends on open
+//! audit findings, and bands for the scores, such as “Minimally Acceptable”.
 
 use std::collections::BTreeSet;
 
@@ -77,8 +77,8 @@ const BANDS: [(&str, Option<&str>); 6] = [
     ("Excessive", Some("8")),
 ];
 
-/// Builds a framework with two questions for each item, one for its score and one for its target. `digits` is the
-/// number of decimal places in the report.
+/// Builds a framework with two questions for each item, one for its score and one for its target.
+/// `digits` is the number of decimal places in the report.
 fn profile_framework(items: &[Item], digits: u32) -> Framework {
     let questions = |it: &Item| {
         // The report calls all functions except “Govern” operations.
@@ -110,7 +110,8 @@ fn profile_framework(items: &[Item], digits: u32) -> Framework {
     }))
 }
 
-/// Returns the measures: mean scores and targets, once exact and once rounded as in the report, and the gap between them.
+/// Returns the measures: mean scores and targets, once exact and once rounded as in the report, and
+/// the gap between them.
 fn measures(digits: u32) -> Value {
     let mean = |id: &str, at: &str, tag: &str, round: Value| {
         let mut it = json!({"id": id, "at": at, "of": "items", "where": {"tag": tag}, "op": "mean",
@@ -137,7 +138,8 @@ fn measures(digits: u32) -> Value {
     ])
 }
 
-/// Returns the ladders: the ratings, which compare scores with targets, and the bands of the scores.
+/// Returns the ladders: the ratings, which compare scores with targets, and the bands of the
+/// scores.
 fn ladders() -> Value {
     let rating = |rung: &str, share_of_target: &str| {
         json!({"id": rung, "name": {"en": rung},
@@ -263,8 +265,8 @@ fn check_quarter(case: &Value) -> Result<(), String> {
     check_count("below", count_questions(&outcome).unmet, &expected["below_minimum"])
 }
 
-/// Checks a score that is limited to the range from 0 to the case's `scale`, and rounded to a quarter: it is multiplied
-/// by 4, rounded to a whole number and divided by 4.
+/// Checks a score that is limited to the range from 0 to the case's `scale`, and rounded to a
+/// quarter: it is multiplied by 4, rounded to a whole number and divided by 4.
 fn check_snapped_score(case: &Value) -> Result<(), String> {
     let score = parse_number(&case["input"]["score"]);
     let highest = parse_number(&case["input"]["scale"]);

@@ -1,8 +1,8 @@
 //! Checks the percentages of the `OpenSSF` Best Practices Badge against published test cases.
 //!
-//! The framework has the ids and rules of the criteria of three levels, 0 to 2. A case lists the criteria that are `met`,
-//! `met_with_link` and `unmet`; all others are unanswered. A criterion isn't met if its answer lacks a required
-//! justification or link.
+//! The framework has the ids and rules of the criteria of three levels, 0 to 2. A case lists the
+//! criteria that are `met`, `met_with_link` and `unmet`; all others are unanswered. A criterion
+//! isn't met if its answer lacks a required justification or link.
 
 use std::collections::BTreeSet;
 
@@ -79,8 +79,8 @@ fn read_criteria(file: &Value) -> Vec<Criterion<'_>> {
     criteria
 }
 
-/// Builds a framework from the criteria, with the percentage of each level and the tiered percentage, see
-/// [`check_tiered_percentage`].
+/// Builds a framework from the criteria, with the percentage of each level and the tiered
+/// percentage, see [`check_tiered_percentage`].
 fn criteria_framework(criteria: &[Criterion<'_>]) -> Framework {
     let node = |it: &Criterion<'_>| {
         let scale = it.rules["scale"].as_str().unwrap();
@@ -119,8 +119,9 @@ fn criteria_framework(criteria: &[Criterion<'_>]) -> Framework {
     }))
 }
 
-/// Checks the tiered percentage: the sum over all levels, in which a level only counts once those below it are complete.
-/// For levels with 100, 100 and 4 percent, it is 204; for 31, 17 and 4 percent, it is 31.
+/// Checks the tiered percentage: the sum over all levels, in which a level only counts once those
+/// below it are complete. For levels with 100, 100 and 4 percent, it is 204; for 31, 17 and 4
+/// percent, it is 31.
 fn check_tiered_percentage(case: &Value) -> Result<(), String> {
     let hundred = Exact::whole(100);
     let percentages: Vec<Exact> =

@@ -1,10 +1,10 @@
 //! Checks the scoring of tiers, and the combination of several respondents' answers.
 //!
-//! [`tier_framework`] writes out a copy of the tier rules of Muster's default framework. The shipped pack isn't loaded
-//! here; the tests of `muster-scoring` cover it.
+//! [`tier_framework`] writes out a copy of the tier rules of Muster's default framework. The
+//! shipped pack isn't loaded here; the tests of `muster-scoring` cover it.
 //!
-//! These rules are our own, so the expected results come from no other program: they were worked out by hand.
-//! One shortened case of each list:
+//! These rules are our own, so the expected results come from no other program: they were worked
+//! out by hand. One shortened case of each list:
 //!
 //! ```text
 //! tier_cases        {"input": {"answers": [1, 1, 1, 1, [2, 3]], "exercise_age_days": null},
@@ -50,8 +50,8 @@ fn all_numbers(value: &Value) -> Vec<Exact> {
     }
 }
 
-/// Builds a framework with the tier rules, and with two questions in each dimension, such as `staffing1` and `staffing2`.
-/// Its scale has all answers that occur in the file.
+/// Builds a framework with the tier rules, and with two questions in each dimension, such as
+/// `staffing1` and `staffing2`. Its scale has all answers that occur in the file.
 fn tier_framework(file: &Value) -> Framework {
     let cases = file["tier_cases"].as_array().unwrap();
     let values = cases.iter().flat_map(|it| all_numbers(&it["input"]["answers"]));
@@ -110,8 +110,8 @@ fn check_tier(framework: &Framework, case: &Value) -> Result<(), String> {
     check_text("tier", reached_rung(&outcome, "tier", ""), &expected["tier"])
 }
 
-/// Checks the combined value of several respondents for every method of combining, and whether answers that lie far
-/// apart are reported.
+/// Checks the combined value of several respondents for every method of combining, and whether
+/// answers that lie far apart are reported.
 fn check_respondents(case: &Value) -> Result<(), String> {
     let input = &case["input"];
     let expected = &case["expected"];

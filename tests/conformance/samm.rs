@@ -19,14 +19,15 @@ struct Function {
     practices: Vec<Practice>,
 }
 
-/// A security practice, such as “Strategy and Metrics” with the id `SM` (version 1.5) or `G-SM` (version 2).
+/// A security practice, such as “Strategy and Metrics” with the id `SM` (version 1.5) or `G-SM`
+/// (version 2).
 struct Practice {
     id: String,
     parts: Vec<Part>,
 }
 
-/// A part of a practice with its questions: a level such as `SM1` in version 1.5, and a stream such as `G-SM-A` in version
-/// 2.
+/// A part of a practice with its questions: a level such as `SM1` in version 1.5, and a stream such
+/// as `G-SM-A` in version 2.
 struct Part {
     id: String,
     questions: Vec<String>,
@@ -65,8 +66,8 @@ fn samm_framework(functions: &[Function], rules: &Rules) -> Framework {
         "scales": {"answer": scale},
         "measures": [
             measure("part", "part", "items", rules.part_op, rules.blank),
-            // `complete-practice` has no value if a part has no score. The measure `practice` then uses the lowest
-            // possible score.
+            // `complete-practice` has no value if a part has no score. The measure `practice` then
+            // uses the lowest possible score.
             measure("complete-practice", "practice", "part", rules.practice_op, "block"),
             measure("practice", "practice", "complete-practice", "sum", "worst"),
             measure("function", "function", "practice", "mean", "block"),
@@ -75,7 +76,8 @@ fn samm_framework(functions: &[Function], rules: &Rules) -> Framework {
     }))
 }
 
-/// Checks the example in the spreadsheet of version 1.5. A case lists the answers of each level: `{"SM1": [0.2, 1]}`.
+/// Checks the example in the spreadsheet of version 1.5. A case lists the answers of each level:
+/// `{"SM1": [0.2, 1]}`.
 #[test]
 fn version_1_5_has_the_scores_of_its_worked_example() {
     let file = &read_vectors("samm_1");
@@ -106,7 +108,8 @@ fn version_1_5_has_the_scores_of_its_worked_example() {
     tally.finish();
 }
 
-/// Returns the functions with their practices, the three levels of each, and a question for each of the `answers`.
+/// Returns the functions with their practices, the three levels of each, and a question for each of
+/// the `answers`.
 fn functions_of_v1(practices_by_function: &Value, answers: &Value) -> Vec<Function> {
     let build_level = |id: String| {
         let count = answers[&id].as_array().unwrap().len();
@@ -126,8 +129,8 @@ fn functions_of_v1(practices_by_function: &Value, answers: &Value) -> Vec<Functi
         .collect()
 }
 
-/// Checks the results of version 2 by two programs: a toolbox, in which an unanswered question counts as the worst answer,
-/// and a calculator, in which its practice has no score.
+/// Checks the results of version 2 by two programs: a toolbox, in which an unanswered question
+/// counts as the worst answer, and a calculator, in which its practice has no score.
 #[test]
 fn version_2_has_the_scores_of_calculator_and_toolbox() {
     let file = &read_vectors("samm_2");
@@ -166,7 +169,8 @@ const PRACTICE_QUESTIONS: usize = 2 * STREAM_QUESTIONS;
 /// Number of questions in a function of version 2, which has three practices.
 const FUNCTION_QUESTIONS: usize = 3 * PRACTICE_QUESTIONS;
 
-/// Returns the functions with their practices, streams and questions. A question has an id like `G-SM-A-1`.
+/// Returns the functions with their practices, streams and questions. A question has an id like
+/// `G-SM-A-1`.
 fn functions_of_v2(names: &[Value], question_ids: &[&str]) -> Vec<Function> {
     let build_stream = |ids: &[&str]| Part {
         // `G-SM-A`

@@ -1,5 +1,5 @@
-//! Checks the band that a score falls into, such as “Basic” or “Advanced”, against published lower limits: those of
-//! `NISify`, and of ENISA's maturity model for the Cyber Resilience Act.
+//! Checks the band that a score falls into, such as “Basic” or “Advanced”, against published lower
+//! limits: those of `NISify`, and of ENISA's maturity model for the Cyber Resilience Act.
 
 use serde_json::{Value, json};
 
@@ -11,8 +11,8 @@ use crate::{
     vectors::{Tally, read_vectors},
 };
 
-/// Each case has a score as `input` and the name of its band as `expected`; the bands of `NISify` are
-/// numbers.
+/// Each case has a score as `input` and the name of its band as `expected`; the bands of `NISify`
+/// are numbers.
 #[test]
 fn scores_fall_into_the_published_bands() {
     let file = &read_vectors("score_bands");

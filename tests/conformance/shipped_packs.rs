@@ -1,7 +1,8 @@
-//! Checks shipped frameworks against the test vectors of public calculators that have the same questions.
+//! Checks shipped frameworks against the test vectors of public calculators that have the same
+//! questions.
 //!
-//! The other modules build frameworks of their own from the test vectors. Here, the same cases are answered in the files
-//! of `assets/frameworks`.
+//! The other modules build frameworks of their own from the test vectors. Here, the same cases are
+//! answered in the files of `assets/frameworks`.
 
 use muster_scoring::framework::{Framework, shipped_framework};
 use serde_json::{Value, json};
@@ -11,8 +12,8 @@ use crate::{
     vectors::read_vectors,
 };
 
-/// A function that checks a framework with one case of a file. Its arguments are the framework, the file and the case. It
-/// returns `None` if the case doesn't apply.
+/// A function that checks a framework with one case of a file. Its arguments are the framework, the
+/// file and the case. It returns `None` if the case doesn't apply.
 type CheckCase = fn(&Framework, &Value, &Value) -> Option<Result<(), String>>;
 
 #[test]
@@ -30,7 +31,8 @@ fn samm_gives_the_published_scores() {
     check_pack("owasp-samm-2", "samm_2", check_samm, &[]);
 }
 
-/// Plays the list `cases` of a file in a shipped framework. Exactly the cases named in `inapplicable` may be skipped.
+/// Plays the list `cases` of a file in a shipped framework. Exactly the cases named in
+/// `inapplicable` may be skipped.
 fn check_pack(pack: &str, vectors: &str, check_case: CheckCase, inapplicable: &[&str]) {
     let framework = shipped_framework(pack).unwrap();
     let file = read_vectors(vectors);
@@ -59,8 +61,8 @@ fn check_c2m2(framework: &Framework, _: &Value, case: &Value) -> Option<Result<(
     }))
 }
 
-/// Checks the points and status of CMMC level 2. The case with evidence doesn't apply, because the framework leaves
-/// evidence to the assessor.
+/// Checks the points and status of CMMC level 2. The case with evidence doesn't apply, because the
+/// framework leaves evidence to the assessor.
 fn check_cmmc(framework: &Framework, _: &Value, case: &Value) -> Option<Result<(), String>> {
     let input = &case["input"];
     let expected = &case["expected"];
@@ -79,7 +81,8 @@ fn check_cmmc(framework: &Framework, _: &Value, case: &Value) -> Option<Result<(
         review.answer(node.id.as_str(), &json!(option));
     }
     let outcome = review.outcome();
-    // Two sources disagree about a review without answers. In this framework, it has the lowest score.
+    // Two sources disagree about a review without answers. In this framework, it has the lowest
+    // score.
     let score = case.get("score_if_blanks_cost_points").unwrap_or(&expected["score"]);
     if let Err(difference) = check_measure(&outcome, "sprs", "", score) {
         return Some(Err(difference));
@@ -109,7 +112,8 @@ fn check_samm(framework: &Framework, file: &Value, case: &Value) -> Option<Resul
         }
     }
     let outcome = review.outcome();
-    // `expected_toolbox` is the result of SAMM's official spreadsheet, the “toolbox”, where it differs from `expected`.
+    // `expected_toolbox` is the result of SAMM's official spreadsheet, the “toolbox”, where it
+    // differs from `expected`.
     let expected = case.get("expected_toolbox").unwrap_or(&case["expected"]);
     // Measure, node and expected score.
     let mut scores: Vec<(&str, &str, &Value)> = vec![("overall", "", &expected["overall"])];

@@ -1,9 +1,10 @@
-//! Checks the points of NIST SP 800-171 assessments in the Supplier Performance Risk System (SPRS), and the CMMC
-//! status.
+//! Checks the points of NIST SP 800-171 assessments in the Supplier Performance Risk System (SPRS),
+//! and the CMMC status.
 //!
-//! An assessment begins with 110 points. Each unmet requirement costs 1, 3 or 5; if all are unmet, -203 are left. The
-//! status is “final” if all requirements are met. It is “conditional” if at least 88 points are left and the unmet
-//! requirements may be postponed in a plan of action. A test case names the answers that differ from a default:
+//! An assessment begins with 110 points. Each unmet requirement costs 1, 3 or 5; if all are unmet,
+//! -203 are left. The status is “final” if all requirements are met. It is “conditional” if at
+//! least 88 points are left and the unmet requirements may be postponed in a plan of action. A test
+//! case names the answers that differ from a default:
 //! `{"default": "met", "answers": {"3.1.1": "not_met"}}`.
 
 use muster_base::{exact::Exact, time::Date};
@@ -44,8 +45,8 @@ fn check_assessment(file: &Value, case: &Value) -> Result<(), String> {
         |id: &&String| input["answers"][id.as_str()]["evidence_ok"] == json!(false);
     let needs_evidence = ids.clone().find(lacks_evidence);
     let mut review = TestReview::new(sprs_framework(file, needs_evidence.map(String::as_str)));
-    // The sources disagree about an assessment without answers. For one of them, missing answers cost nothing, as if they
-    // were “not applicable”; for the other, they cost all points.
+    // The sources disagree about an assessment without answers. For one of them, missing answers
+    // cost nothing, as if they were “not applicable”; for the other, they cost all points.
     let other_score = case.get("score_if_blanks_cost_points");
     if let Some(score) = other_score {
         check_measure(&review.outcome(), "score", "", score)?;
@@ -73,7 +74,8 @@ fn check_assessment(file: &Value, case: &Value) -> Result<(), String> {
     Ok(())
 }
 
-/// Returns the scale of all requirements. A partly met one counts as unmet, and earns half of its credit.
+/// Returns the scale of all requirements. A partly met one counts as unmet, and earns half of its
+/// credit.
 fn status_scale() -> Value {
     json!({"options": [
         {"id": "not_met", "met": false, "credit": "0"},
@@ -82,7 +84,8 @@ fn status_scale() -> Value {
     ]})
 }
 
-/// Builds a framework with the points of the file. The requirement `needs_evidence` is only met with evidence.
+/// Builds a framework with the points of the file. The requirement `needs_evidence` is only met
+/// with evidence.
 fn sprs_framework(file: &Value, needs_evidence: Option<&str>) -> Framework {
     let points = file["points"].as_object().unwrap();
     let partial_points = &file["partial_points"];
@@ -101,8 +104,8 @@ fn sprs_framework(file: &Value, needs_evidence: Option<&str>) -> Framework {
         .collect();
     // Requirements that must never be postponed in a plan of action (POA&M).
     let never = &file["poam_excluded"];
-    // A plan of action may only contain requirements worth one point, and the requirement for validated encryption if
-    // it is partly met.
+    // A plan of action may only contain requirements worth one point, and the requirement for
+    // validated encryption if it is partly met.
     let crypto = "3.13.11";
     let partial_crypto = format!("-{}", parse_number(&partial_points[crypto]));
     build_framework(json!({
@@ -128,7 +131,8 @@ fn sprs_framework(file: &Value, needs_evidence: Option<&str>) -> Framework {
 
 /// Checks the points of a requirement with several objectives, which all have to be met.
 ///
-/// Here, the objectives are answers of several respondents to one question. The lowest of them counts.
+/// Here, the objectives are answers of several respondents to one question. The lowest of them
+/// counts.
 fn check_objectives(case: &Value) -> Result<(), String> {
     let input = &case["input"];
     let mut review = TestReview::new(build_framework(json!({
@@ -148,8 +152,8 @@ fn check_objectives(case: &Value) -> Result<(), String> {
     check_close("score", Some(&score), &case["expected"]["score"], &tolerance())
 }
 
-/// Checks a percentage. With `met` as `count`, it is the share of met requirements. With `credit`, partly met ones count
-/// half.
+/// Checks a percentage. With `met` as `count`, it is the share of met requirements. With `credit`,
+/// partly met ones count half.
 fn check_percentage(case: &Value, count: &str) -> Result<(), String> {
     let results = case["input"].as_array().unwrap();
     let mut nodes: Vec<Value> =

@@ -1,4 +1,5 @@
-//! Helpers for test vectors: they build small frameworks, answer their questions, and compare results.
+//! Helpers for test vectors: they build small frameworks, answer their questions, and compare
+//! results.
 
 use std::collections::BTreeSet;
 
@@ -26,7 +27,8 @@ pub(crate) fn parse_number(value: &Value) -> Exact {
     number
 }
 
-/// Compares a number with the expected one, up to `tolerance`. An expected `null` means that there is no number.
+/// Compares a number with the expected one, up to `tolerance`. An expected `null` means that there
+/// is no number.
 pub(crate) fn check_close(
     name: &str,
     found: Option<&Exact>,
@@ -124,7 +126,8 @@ pub(crate) fn range_scale(values: impl IntoIterator<Item = Exact>, range: &Value
     scale
 }
 
-/// Builds a ladder that assigns a band to a measure. Each band has a name and a lower limit, except for the lowest one.
+/// Builds a ladder that assigns a band to a measure. Each band has a name and a lower limit, except
+/// for the lowest one.
 pub(crate) fn band_ladder(
     id: &str,
     at: &str,
@@ -153,7 +156,8 @@ impl TestReview {
         Self { framework, inputs: ScoringInputs::new("2026-11-21".parse().unwrap()) }
     }
 
-    /// Answers a question as the first respondent. `value` is a number, an option, or null for no answer.
+    /// Answers a question as the first respondent. `value` is a number, an option, or null for no
+    /// answer.
     pub(crate) fn answer(&mut self, question: &str, value: &Value) {
         self.answer_as(question, 1, value);
     }
@@ -201,7 +205,8 @@ pub(crate) fn measure_value(outcome: &ReviewOutcome, measure: &str, node: &str) 
     found.unwrap().value.clone()
 }
 
-/// Returns the name of the rung that a ladder reached at a node. An empty id means the whole framework.
+/// Returns the name of the rung that a ladder reached at a node. An empty id means the whole
+/// framework.
 pub(crate) fn reached_rung<'a>(
     outcome: &'a ReviewOutcome,
     ladder: &str,
@@ -214,7 +219,8 @@ pub(crate) fn reached_rung<'a>(
     found.unwrap().reached.as_ref().map(|it| it.name.as_str())
 }
 
-/// Returns whether `place`, where a rule was computed, is this node. An empty id means the whole framework.
+/// Returns whether `place`, where a rule was computed, is this node. An empty id means the whole
+/// framework.
 fn is_at(place: Option<&NodeId>, node: &str) -> bool {
     place.map_or("", |it| it.as_str()) == node
 }

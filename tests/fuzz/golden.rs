@@ -1,4 +1,5 @@
-//! Ana's device in the golden data. Its keys and requests let a target get past encryption and codes.
+//! Ana's device in the golden data. Its keys and requests let a target get past encryption and
+//! codes.
 
 use std::{
     fs, io,
@@ -17,7 +18,8 @@ use muster_sync::{
     store::SqliteStore,
 };
 
-/// The golden data that all targets and their seeds come from. It has to be in the format that Muster writes today.
+/// The golden data that all targets and their seeds come from. It has to be in the format that
+/// Muster writes today.
 const GOLDEN: &str = "../golden/0.4.0";
 
 /// A time on the day after the data was made.
@@ -61,7 +63,8 @@ pub fn unpack_email(name: &str, email: &[u8]) -> UnpackedFiles {
     fs::write(&path, email).unwrap();
     match UnpackedFiles::read(&[path]) {
         Err(err) if err.kind() == io::ErrorKind::FileTooLarge => UnpackedFiles::default(),
-        // Any other error would keep the user from reading all the emails that were opened with this one.
+        // Any other error would keep the user from reading all the emails that were opened with
+        // this one.
         unpacked => unpacked.unwrap(),
     }
 }

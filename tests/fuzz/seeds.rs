@@ -1,5 +1,5 @@
-//! Writes the first inputs that no file has as it is, above all the decrypted content of golden files. Fails if an input
-//! wouldn't get as far as it is meant to.
+//! Writes the first inputs that no file has as it is, above all the decrypted content of golden
+//! files. Fails if an input wouldn't get as far as it is meant to.
 //!
 //! usage: seeds FOLDER     Each target gets a subfolder. Prints the folder of the golden data.
 
@@ -122,7 +122,8 @@ fn add_edits(replica: &mut Replica) {
         let answer = (question.clone(), state.now.answer.as_deref().cloned());
         let empty = SharedDocument::new(DocumentKind::Lane);
         let edit = Lane(&empty).prepare_edit(NOW, &[answer]).unwrap();
-        // The first byte is the empty list of parents, which the target reads as its choice of none.
+        // The first byte is the empty list of parents, which the target reads as its choice of
+        // none.
         let length = u16::try_from(edit.len() - 1).unwrap().to_be_bytes();
         add("edit", &[length.as_slice(), &edit].concat());
     }
@@ -150,7 +151,8 @@ fn add_frames(replica: &Replica, records: &[Vec<u8>]) {
     add("frame", &frames);
 }
 
-/// Adds replies in text, and emails that carry each of Muster's files: as they are sent, and as Outlook saves them.
+/// Adds replies in text, and emails that carry each of Muster's files: as they are sent, and as
+/// Outlook saves them.
 fn add_emails(replica: &Replica) {
     add("reply_text", TEXT.as_bytes());
     add("reply_html", HTML.as_bytes());

@@ -1,4 +1,5 @@
-//! The consent to background sync: the tick, the question to earlier users, the setting, and a system that refuses.
+//! The consent to background sync: the tick, the question to earlier users, the setting, and a
+//! system that refuses.
 
 use std::sync::Arc;
 
@@ -33,7 +34,8 @@ fn the_tick_counts_only_with_the_consent_and_settings_change_it() {
     }
 }
 
-/// Mara skips the recovery code, and leaves the question about background sync open. Returns Ben's invitation.
+/// Mara skips the recovery code, and leaves the question about background sync open. Returns Ben's
+/// invitation.
 fn invite_without_background(team: &Team) -> String {
     let mut mara = add_ben(team);
     mara.click("Not now");

@@ -1,4 +1,5 @@
-//! An invited colleague on a locked-down laptop: no network, no folder and no background sync, only email.
+//! An invited colleague on a locked-down laptop: no network, no folder and no background sync, only
+//! email.
 
 use std::{
     fs,

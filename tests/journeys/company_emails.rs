@@ -1,4 +1,5 @@
-//! Ten people reply as people in companies do: with reasons, signatures, disclaimers and banners, in English and German.
+//! Ten people reply as people in companies do: with reasons, signatures, disclaimers and banners,
+//! in English and German.
 
 use std::{fs, path::Path};
 

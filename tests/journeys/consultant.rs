@@ -1,5 +1,5 @@
-//! A consultant alone on site, without a network: from last year's workbook and eight interviews to a report in her
-//! own words. Her test outranks the claims, and her notes stay private.
+//! A consultant alone on site, without a network: from last year's workbook and eight interviews to
+//! a report in her own words. Her test outranks the claims, and her notes stay private.
 
 use std::path::{Path, PathBuf};
 
@@ -67,8 +67,8 @@ fn save_report(mara: &mut User) -> String {
     std::fs::read_to_string(mara.save("Save the report")).unwrap()
 }
 
-/// Repeats her failed test between two reviews. That fixes its finding alone, and leaves the signed rating.
-/// Returns the board summary of that day.
+/// Repeats her failed test between two reviews. That fixes its finding alone, and leaves the signed
+/// rating. Returns the board summary of that day.
 fn retest(mara: &mut User) -> String {
     let before = mara.plan();
     let signed = mara.workspace().current_review().unwrap().result.clone();
@@ -87,7 +87,8 @@ fn retest(mara: &mut User) -> String {
     page
 }
 
-/// Holds the next review, in which all claim level 4. The retest outranks that, and the old summary is gone.
+/// Holds the next review, in which all claim level 4. The retest outranks that, and the old summary
+/// is gone.
 fn review_again(mut mara: User) {
     mara.follow_home("Start the next review");
     for name in PEOPLE {

@@ -1,4 +1,5 @@
-//! Six people who are never online together: one invitation and one folder for each, and nothing for each review.
+//! Six people who are never online together: one invitation and one folder for each, and nothing
+//! for each review.
 
 use std::{fs, path::PathBuf};
 
@@ -15,7 +16,8 @@ use crate::shows;
 
 const COLLEAGUES: [&str; 5] = ["Ana", "Ben", "Cleo", "Dev", "Eli"];
 
-/// Mara invites all colleagues at once. Each asks to join, and is admitted when she next starts Muster.
+/// Mara invites all colleagues at once. Each asks to join, and is admitted when she next starts
+/// Muster.
 fn invite_colleagues(team: &Team) {
     let mut mara = team.start("Mara");
     mara.click("Assess with others");
@@ -41,7 +43,8 @@ fn invite_colleagues(team: &Team) {
     }
 }
 
-/// All six answer with `level`, one after the other. Mara signs the result, and every device arrives at it.
+/// All six answer with `level`, one after the other. Mara signs the result, and every device
+/// arrives at it.
 fn run_review(team: &Team, level: usize) -> String {
     for name in COLLEAGUES {
         let mut colleague = team.start(name);

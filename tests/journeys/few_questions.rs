@@ -1,4 +1,5 @@
-//! A facilitator gives each person a few questions, leaves one out, and finds the same half a year later.
+//! A facilitator gives each person a few questions, leaves one out, and finds the same half a year
+//! later.
 
 use muster_model::people::area::Area;
 

@@ -1,4 +1,5 @@
-//! The founder leaves, in friendship or not, and the successor signs the next review under their own name.
+//! The founder leaves, in friendship or not, and the successor signs the next review under their
+//! own name.
 
 use muster_model::control::history_event::EventKind;
 

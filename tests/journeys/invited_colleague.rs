@@ -1,4 +1,5 @@
-//! An invited colleague answers in one sitting, while every other device is off, and needn't come back.
+//! An invited colleague answers in one sitting, while every other device is off, and needn't come
+//! back.
 
 use muster_model::snapshot::LaneView;
 use muster_scoring::answer::AnswerValue;

@@ -1,6 +1,8 @@
-//! The laptops of a team while their windows are closed: login entries, background sync, and the network between them.
+//! The laptops of a team while their windows are closed: login entries, background sync, and the
+//! network between them.
 //!
-//! A node in this process stands in for `muster serve --background`. `tests/system/background` plays the real one.
+//! A node in this process stands in for `muster serve --background`. `tests/system/background`
+//! plays the real one.
 
 use std::{
     collections::BTreeMap,
@@ -125,7 +127,8 @@ impl Laptops {
         self.syncing.insert(data_dir.to_owned(), node);
     }
 
-    /// Does the relay's job of finding a device by its key, whichever port it got. Returns the calls for the node of `woken`.
+    /// Does the relay's job of finding a device by its key, whichever port it got. Returns the
+    /// calls for the node of `woken`.
     pub(super) fn introduce(&mut self, woken: &SyncedWorkspace) -> Vec<Box<dyn AnyCall>> {
         let mut calls = Vec::new();
         for node in self.syncing.values_mut() {
@@ -160,7 +163,8 @@ pub(super) fn online(state: &NodeState) -> Option<&SyncedWorkspace> {
     state.workspaces.values().find(|it| it.sync.address.is_some()).map(AsRef::as_ref)
 }
 
-/// Returns the call that gives `from` the address of `to`, if it has a reason to look for that device.
+/// Returns the call that gives `from` the address of `to`, if it has a reason to look for that
+/// device.
 fn look_up(from: &SyncedWorkspace, to: &SyncedWorkspace) -> Option<Box<dyn AnyCall>> {
     let is_host = from.sync.joining.is_some() && to.workspace.is_facilitating();
     let is_peer = to.sync.joining.is_none() && from.sync.peers.contains_key(&to.workspace.device);
@@ -178,7 +182,8 @@ fn wait_until(expected: &str, mut condition: impl FnMut() -> bool) {
     panic!("this never became true: {expected}");
 }
 
-/// Returns whether `other` has all changes of `one`, and has reported a finished result, which takes a moment longer.
+/// Returns whether `other` has all changes of `one`, and has reported a finished result, which
+/// takes a moment longer.
 fn is_up_to_date(one: &SyncedWorkspace, other: DeviceId) -> bool {
     let Some(peer) = one.sync.peers.get(&other) else { return false };
     let finished = one.workspace.current_review().filter(|it| !it.can_be_amended());

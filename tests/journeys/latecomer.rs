@@ -1,4 +1,5 @@
-//! The lead ends collecting and rates a colleague's questions herself. The colleague answers days later, before she signs.
+//! The lead ends collecting and rates a colleague's questions herself. The colleague answers days
+//! later, before she signs.
 
 use muster_core::discuss::discussion::agenda;
 
@@ -9,7 +10,8 @@ use super::{
     team::Team,
 };
 
-/// Mara answers her own questions, ends collecting and rates the others, all at `level`. Returns the number of those.
+/// Mara answers her own questions, ends collecting and rates the others, all at `level`. Returns
+/// the number of those.
 fn go_on_alone(mut mara: User, level: usize) -> usize {
     mara.click("Answer: Mara Okonjo");
     mara.answer_all(level);
@@ -24,8 +26,8 @@ fn count_undecided(mara: &User) -> usize {
     agenda(mara.workspace(), review).iter().filter(|(_, state)| state.is_pending()).count()
 }
 
-/// Ben opens his invitation after Mara has rated his questions at level 3. Returns her window once she has accepted him,
-/// and the number of questions that she rated.
+/// Ben opens his invitation after Mara has rated his questions at level 3. Returns her window once
+/// she has accepted him, and the number of questions that she rated.
 fn accept_late_ben(team: &Team, level: usize) -> (User, usize) {
     let invitation = invite_ben(team);
     let rated = go_on_alone(team.start("Mara"), 3);

@@ -1,4 +1,5 @@
-//! Twelve people reply to their second request, each in their own way. Only what they said is recorded.
+//! Twelve people reply to their second request, each in their own way. Only what they said is
+//! recorded.
 
 use std::{collections::BTreeMap, fs, path::Path};
 
@@ -6,8 +7,8 @@ use muster_sync::node::workspace_folder;
 
 use super::User;
 
-/// A person with the further headers and the text of their reply, and the levels that can be read from it. All are in IT,
-/// and gave level 3 to everything last time.
+/// A person with the further headers and the text of their reply, and the levels that can be read
+/// from it. All are in IT, and gave level 3 to everything last time.
 const REPLIES: [(&str, &str, &str, &str); 12] = [
     ("Abe", "", "No changes from my side.", ""),
     ("Bea", "", "Will look at this next week.\nSent from my iPhone", ""),

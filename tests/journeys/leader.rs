@@ -1,5 +1,5 @@
-//! A leader with one colleague who has Muster and five who don't: to signed slides, and half a year later to the
-//! next review.
+//! A leader with one colleague who has Muster and five who don't: to signed slides, and half a year
+//! later to the next review.
 
 use std::fs;
 
@@ -31,7 +31,8 @@ pub(super) fn write_replies(mara: &User, level: usize) -> TempDir {
     replies
 }
 
-/// Makes one reply differ on an essential: it says 3 where the others say 2, and the other way round.
+/// Makes one reply differ on an essential: it says 3 where the others say 2, and the other way
+/// round.
 fn dissent_on_backups(mara: &User, replies: &TempDir, level: usize) {
     let workspace = mara.workspace();
     let framework = workspace.framework_of(workspace.current_review().unwrap()).unwrap();
@@ -43,8 +44,8 @@ fn dissent_on_backups(mara: &User, replies: &TempDir, level: usize) {
     fs::write(path, reply.replace(&usual, &other)).unwrap();
 }
 
-/// Rewrites the replies of the second review. Each quotes its request and names only the levels that have changed. Uma
-/// sees no change.
+/// Rewrites the replies of the second review. Each quotes its request and names only the levels
+/// that have changed. Uma sees no change.
 fn report_only_changes(mara: &User, replies: &TempDir) {
     let workspace = mara.workspace();
     let outbox = workspace_folder(&mara.data_dir(), workspace.id).join("requests");
@@ -73,7 +74,8 @@ fn report_only_changes(mara: &User, replies: &TempDir) {
     }
 }
 
-/// Sends the mails to the five, and collects the answers of all six. Returns Mara's window and her clicks so far.
+/// Sends the mails to the five, and collects the answers of all six. Returns Mara's window and her
+/// clicks so far.
 fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     let is_second = mara.workspace().reviews.len() > 1;
     // In the second review, no invitation tells Ben of it.
@@ -132,7 +134,8 @@ fn correct_the_title(mara: &mut User) {
     });
 }
 
-/// Pastes the address line of an email, which has no job titles. Only Ben has Muster. Returns his invitation.
+/// Pastes the address line of an email, which has no job titles. Only Ben has Muster. Returns his
+/// invitation.
 fn add_people(mara: &mut User) -> String {
     let names = ["Ben"].into_iter().chain(BY_MAIL);
     let line: Vec<_> = names.map(|it| format!("{it} <{it}@example.com>")).collect();
@@ -179,7 +182,8 @@ fn tell_owners(mara: &mut User) {
     mara.follow_blue(&["Share"]);
 }
 
-/// Finishes the second review, in which the ratings of all five findings have recovered. Two other subjects are still gaps.
+/// Finishes the second review, in which the ratings of all five findings have recovered. Two other
+/// subjects are still gaps.
 fn finish_with_fixes(mara: &mut User) {
     assert_eq!(mara.plan().count_findings(), "7 open");
     mara.follow_blue(&["Finish review"]);

@@ -27,7 +27,8 @@ pub(super) fn restore(user: &mut User, folder: &Path, code: &str, name: &str) {
     user.sees("is restored");
 }
 
-/// Mara invites Ben and Cleo. Ben's answers reach her, and then her laptop is destroyed. Returns her code and Cleo's invitation.
+/// Mara invites Ben and Cleo. Ben's answers reach her, and then her laptop is destroyed. Returns
+/// her code and Cleo's invitation.
 fn lose_laptop(team: &Team) -> (String, String) {
     let mut mara = team.start("Mara");
     mara.click_each(&["Assess with others", "Start review", "Add people"]);

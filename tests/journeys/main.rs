@@ -1,10 +1,12 @@
-//! The journeys by which Muster is judged, and mistakes that are put right, played in the window over real nodes.
+//! The journeys by which Muster is judged, and mistakes that are put right, played in the window
+//! over real nodes.
 //!
-//! Each begins with an empty data folder, keeps the defaults, and presses only what a page offers. [`User`] counts the
-//! clicks. A file dialog counts as one click; choosing a level and typing count as none. Played without a mistake, each
-//! ends with [`assert_no_warnings`].
+//! Each begins with an empty data folder, keeps the defaults, and presses only what a page offers.
+//! [`User`] counts the clicks. A file dialog counts as one click; choosing a level and typing count
+//! as none. Played without a mistake, each ends with [`assert_no_warnings`].
 //!
-//! People close the window when their part is done, shut down at night, and come back months later: see [`Team`].
+//! People close the window when their part is done, shut down at night, and come back months later:
+//! see [`Team`].
 
 mod alone;
 mod areas;

@@ -1,4 +1,5 @@
-//! 25 people who install nothing: from a list of names to their answers in the company's form, and they hear back.
+//! 25 people who install nothing: from a list of names to their answers in the company's form, and
+//! they hear back.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -73,7 +74,8 @@ impl Field {
     }
 }
 
-/// Saves the questions for Microsoft Forms, and reads the numbered fields with their lettered choices.
+/// Saves the questions for Microsoft Forms, and reads the numbered fields with their lettered
+/// choices.
 fn save_form(mara: &mut User) -> Vec<Field> {
     let mut archive =
         zip::ZipArchive::new(File::open(mara.save("Save the questions…")).unwrap()).unwrap();
@@ -157,8 +159,8 @@ fn write_export<'a>(
     fs::write(path, text).unwrap();
 }
 
-/// Each of `people` gives level 2 in the section that `mail` names. The guesser gives level 1 in all others.
-/// Writes the export, and returns the number of answers that were asked for.
+/// Each of `people` gives level 2 in the section that `mail` names. The guesser gives level 1 in
+/// all others. Writes the export, and returns the number of answers that were asked for.
 fn export(form: &[Field], mail: &str, people: Range<usize>, path: &Path) -> usize {
     let is_own = |index, field: &Field| field.is_in(section_in(mail, index));
     write_export(form, people.clone(), path, |index, field| {
@@ -240,8 +242,8 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_eq!(super::user::warnings(), [awaited.to_owned()].into());
 }
 
-/// Most people report one change, and tick that the rest is unchanged. Sue Roth only ticks, Tom Roth doesn't, and Uma
-/// Roth never answers.
+/// Most people report one change, and tick that the rest is unchanged. Sue Roth only ticks, Tom
+/// Roth doesn't, and Uma Roth never answers.
 fn review_again(mut mara: User, file: &Path) {
     mara.sees("The next review is due");
     let before = levels_of_guests(&mara);

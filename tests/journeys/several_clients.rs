@@ -1,4 +1,5 @@
-//! A consultant with several clients and sites: she sets herself up once, and Home tells her what is due.
+//! A consultant with several clients and sites: she sets herself up once, and Home tells her what
+//! is due.
 
 use std::{fs, path::Path};
 

@@ -54,7 +54,8 @@ impl Team {
         clock::set_thread_offset(clock::thread_offset() + days);
     }
 
-    /// All log in and do other work, for as long as their laptops need to sync. Returns the number of login entries.
+    /// All log in and do other work, for as long as their laptops need to sync. Returns the number
+    /// of login entries.
     pub(super) fn work_a_day(&self) -> usize {
         let mut laptops = self.laptops.as_ref().unwrap().borrow_mut();
         laptops.log_in();

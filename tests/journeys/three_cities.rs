@@ -1,4 +1,5 @@
-//! A team in three cities, without a folder or a file: from two names to one signed tier on every screen, twice.
+//! A team in three cities, without a folder or a file: from two names to one signed tier on every
+//! screen, twice.
 
 use egui_kittest::kittest::Queryable as _;
 use muster_model::control::ReviewState;
@@ -33,7 +34,8 @@ fn answer(colleague: &mut User, level: usize) -> usize {
     answers
 }
 
-/// Mara answers with `level`, or else as last time, and signs. A day later, all see `tier` while every other laptop is off.
+/// Mara answers with `level`, or else as last time, and signs. A day later, all see `tier` while
+/// every other laptop is off.
 fn sign(team: &Team, level: Option<usize>, tier: &str) {
     assert_eq!(team.work_a_day(), 3);
     team.shut_down_for(1);

@@ -1,4 +1,5 @@
-//! Three months after a review: five owners without Muster report on their actions, and the board gets today's page.
+//! Three months after a review: five owners without Muster report on their actions, and the board
+//! gets today's page.
 
 use std::{fs, path::Path};
 
@@ -58,7 +59,8 @@ fn write_emails(mara: &mut User) {
     mara.click("In the browser");
 }
 
-/// Gives each suggested fix an owner, the date `due` and a cost, and signs. Returns the titles of the fixes.
+/// Gives each suggested fix an owner, the date `due` and a cost, and signs. Returns the titles of
+/// the fixes.
 fn plan_the_fixes(mara: &mut User, due: Date) -> Vec<String> {
     mara.assess_alone(2);
     mara.sees("5 open");

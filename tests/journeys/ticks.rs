@@ -36,7 +36,8 @@ fn row(mara: &mut User) -> PlanFinding {
     mara.plan().findings.into_iter().find(|it| it.finding.title == FINDING).unwrap()
 }
 
-/// Clicks `button`, and then Undo, which must restore the row. Returns the row as it was in between.
+/// Clicks `button`, and then Undo, which must restore the row. Returns the row as it was in
+/// between.
 #[track_caller]
 fn click_and_undo(mara: &mut User, button: &str) -> PlanFinding {
     let work =

@@ -105,7 +105,8 @@ impl User {
         }
     }
 
-    /// Quits Muster, and starts it again `days` later. The time also passes for every user whom the test starts afterwards.
+    /// Quits Muster, and starts it again `days` later. The time also passes for every user whom the
+    /// test starts afterwards.
     pub(super) fn return_after(self, days: i64) -> Self {
         assert!(self.laptops.is_none(), "a team shuts down together");
         let home = self.home.clone();
@@ -127,7 +128,8 @@ impl User {
         self.wait(name, |it| find_control(it, name).is_some());
         find_control(&self.window, name).unwrap().scroll_to_me();
         self.window.run_ok();
-        // The whole click falls into one frame: between two frames, news from the node could move the control.
+        // The whole click falls into one frame: between two frames, news from the node could move
+        // the control.
         let control = find_control(&self.window, name);
         let pos =
             control.unwrap_or_else(|| panic!("“{name}” is gone: {}", self.read())).rect().center();
@@ -136,7 +138,8 @@ impl User {
         self.clicks += 1;
     }
 
-    /// Clicks twice in the place of the control called `name`. The window shows the effect of the first click in between.
+    /// Clicks twice in the place of the control called `name`. The window shows the effect of the
+    /// first click in between.
     pub(super) fn double_click(&mut self, name: &str) {
         self.wait(name, |it| find_control(it, name).is_some());
         find_control(&self.window, name).unwrap().scroll_to_me();
@@ -250,7 +253,8 @@ impl User {
         sent
     }
 
-    /// Follows the blue button of the open dialog through `count` emails, and says that they are sent. Returns their texts.
+    /// Follows the blue button of the open dialog through `count` emails, and says that they are
+    /// sent. Returns their texts.
     pub(super) fn send_emails(&mut self, count: usize) -> Vec<String> {
         let mut texts = Vec::new();
         let mut last = String::new();
@@ -273,7 +277,8 @@ impl User {
         texts
     }
 
-    /// Waits until the window has connected to another laptop, which takes less time than a person's first click.
+    /// Waits until the window has connected to another laptop, which takes less time than a
+    /// person's first click.
     pub(super) fn wait_for_peer(&mut self) {
         self.wait("a connection", |window| {
             online(window.state().node_state())
@@ -287,7 +292,8 @@ impl User {
         crate::drop_file(&mut self.window, path);
     }
 
-    /// Agrees to background sync. A laptop that is confined to loopback asks this instead of the consent to a relay.
+    /// Agrees to background sync. A laptop that is confined to loopback asks this instead of the
+    /// consent to a relay.
     pub(super) fn agree_to_sync(&mut self) {
         self.click("Keep syncing");
     }
@@ -397,7 +403,8 @@ impl User {
         self.wait(text, |it| shows_text(it, text));
     }
 
-    /// Gives `level` to each question on Discuss and presses Enter, then goes on to the result. Returns their number.
+    /// Gives `level` to each question on Discuss and presses Enter, then goes on to the result.
+    /// Returns their number.
     pub(super) fn decide_all(&mut self, level: usize) -> usize {
         self.wait("Discuss or Result", |it| {
             matches!(it.state().state().screen, Screen::Discuss | Screen::Result)
@@ -415,8 +422,8 @@ impl User {
         pending
     }
 
-    /// Chooses `level` wherever there are levels, and presses Next up to the last question. Returns the number of
-    /// answers.
+    /// Chooses `level` wherever there are levels, and presses Next up to the last question. Returns
+    /// the number of answers.
     pub(super) fn answer_all(&mut self, level: usize) -> usize {
         let is_later_review = |it: &Harness<'_, App>| shows_text(it, "What has changed since");
         self.wait("a question", |it| find_control(it, "Next").is_some() || is_later_review(it));
@@ -437,7 +444,8 @@ impl User {
         }
     }
 
-    /// Begins with the estimate, continues with all questions, and opens the result. Every answer is `level`.
+    /// Begins with the estimate, continues with all questions, and opens the result. Every answer
+    /// is `level`.
     pub(super) fn assess_alone(&mut self, level: usize) {
         self.click("Find out: 16 questions, about 20 minutes");
         self.answer_all(level);
@@ -447,7 +455,8 @@ impl User {
         self.click("See the result");
     }
 
-    /// Goes down the rows of a later review with the arrow key, and chooses the level for each title. Returns the number of answers.
+    /// Goes down the rows of a later review with the arrow key, and chooses the level for each
+    /// title. Returns the number of answers.
     pub(super) fn change_each(&mut self, level_of: impl Fn(&str) -> usize) -> usize {
         self.sees("What has changed since");
         let review = self.workspace().current_review().unwrap();
@@ -495,13 +504,15 @@ impl User {
         labels::tier(result.unwrap().tier.as_ref())
     }
 
-    /// Waits until the window has been idle for some frames, and `condition` is true. Every step begins with this.
+    /// Waits until the window has been idle for some frames, and `condition` is true. Every step
+    /// begins with this.
     pub(super) fn wait(&mut self, expected: &str, condition: impl Fn(&Harness<'_, App>) -> bool) {
         /// A reply can take this many frames to start the next request.
         const IDLE_FRAMES: usize = 4;
         let mut idle_frames = 0;
         for _ in 0..MAX_POLLS {
-            // The window's clock stands still while it works, so that messages last equally long on a slow computer.
+            // The window's clock stands still while it works, so that messages last equally long on
+            // a slow computer.
             self.window.input_mut().time =
                 (idle_frames == 0).then(|| self.window.ctx.input(|it| it.time));
             self.window.step();
@@ -549,7 +560,8 @@ fn is_blue(window: &Harness<'_, App>, control: &Node<'_>) -> bool {
     })
 }
 
-/// Returns the enabled control called `name`. Of several it returns the last, which is in the dialog if one is open.
+/// Returns the enabled control called `name`. Of several it returns the last, which is in the
+/// dialog if one is open.
 fn find_control<'a>(window: &'a Harness<'_, App>, name: &'a str) -> Option<Node<'a>> {
     enabled_controls(window, By::new().label(name)).next_back()
 }
@@ -571,8 +583,9 @@ fn find_level<'a>(window: &'a Harness<'_, App>, level: usize) -> Option<Node<'a>
         .rfind(|control| control.accesskit_node().label().is_some_and(|it| it.starts_with(&number)))
 }
 
-/// Returns each text that is amber, or the first after an amber icon or in an amber or red box. Severities, with which
-/// the essentials are marked too, and delays are content of a result, and no warnings.
+/// Returns each text that is amber, or the first after an amber icon or in an amber or red box.
+/// Severities, with which the essentials are marked too, and delays are content of a result, and no
+/// warnings.
 fn shown_warnings(window: &Harness<'_, App>) -> Vec<String> {
     let mut shapes: Vec<&Shape> = window.output().shapes.iter().map(|it| &it.shape).rev().collect();
     let colors = theme::ThemeColors::new(window.ctx.theme(), theme::Contrast::default());

@@ -11,7 +11,8 @@ use super::{
 };
 use crate::shows;
 
-/// Asks five people by mail, after correcting an address. Tom and Uma give level 5, the others level 2.
+/// Asks five people by mail, after correcting an address. Tom and Uma give level 5, the others
+/// level 2.
 fn collect_replies(mara: &mut User) {
     mara.click("Assess with others");
     mara.click("Start review");

@@ -1,7 +1,7 @@
 //! Teams that follow Muster's advice for three reviews, while other subjects collapse.
 //!
-//! The worst gaps are open in every review (law 11), a fix that raised its subject stays fixed, and a lower rating never
-//! gives a better page (law 12).
+//! The worst gaps are open in every review (law 11), a fix that raised its subject stays fixed, and
+//! a lower rating never gives a better page (law 12).
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
@@ -204,8 +204,8 @@ impl Team {
         self.write(vec![Edit::Finish { review, fingerprint, note: String::new() }]);
     }
 
-    /// Does most suggested fixes, lets other subjects collapse, and answers the next review. Returns the findings that
-    /// wait for their tick.
+    /// Does most suggested fixes, lets other subjects collapse, and answers the next review.
+    /// Returns the findings that wait for their tick.
     fn live_half_a_year(&mut self, title: String) -> Vec<Name> {
         self.now = self.now.plus_millis(HALF_A_YEAR_MILLIS);
         let workspace = self.snapshot();

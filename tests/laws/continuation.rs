@@ -13,7 +13,8 @@ use muster_world::World;
 
 use crate::{ledger::SECRET, series::FACILITATOR};
 
-/// Continues the workspace of `world`, opens the next review in both, and compares all their reviews.
+/// Continues the workspace of `world`, opens the next review in both, and compares all their
+/// reviews.
 pub(crate) fn check_copy(world: &mut World, now: Timestamp) {
     let old = world.snapshot(FACILITATOR);
     let framework = Arc::clone(old.frameworks.values().next().unwrap());

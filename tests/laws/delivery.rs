@@ -1,5 +1,5 @@
-//! The laws of a delivery, held against a laptop whose routes fail and return: nothing is promised without its grounds, and
-//! a promise that isn't kept is taken back by one notification.
+//! The laws of a delivery, held against a laptop whose routes fail and return: nothing is promised
+//! without its grounds, and a promise that isn't kept is taken back by one notification.
 
 use std::{collections::BTreeSet, sync::Arc};
 

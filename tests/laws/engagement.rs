@@ -1,6 +1,6 @@
-//! A consultant's 18 months at a cold-storage company: last year's workbook, three reviews, a day of retests, a
-//! correction, and the pages in between. The critical repair slips three times and grows dearer, and every later page has
-//! to say so.
+//! A consultant's 18 months at a cold-storage company: last year's workbook, three reviews, a day
+//! of retests, a correction, and the pages in between. The critical repair slips three times and
+//! grows dearer, and every later page has to say so.
 //!
 //! `MUSTER_PAGES` names a folder for the pages.
 
@@ -113,7 +113,8 @@ fn first_plan(nora: &mut Consultant) {
     nora.assert_page(&["Five dimensions", "Early-Stage", "£160,000", "£64,000"]);
 }
 
-/// One retest passes, one fails, and a further test finds a new fault. The rating stays that of January.
+/// One retest passes, one fails, and a further test finds a new fault. The rating stays that of
+/// January.
 fn day_of_retests(nora: &mut Consultant) {
     nora.go_to("2027-04-19");
     nora.mark_done(&["backup", "phone lists"]);

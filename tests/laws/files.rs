@@ -213,7 +213,8 @@ impl Files {
             without_headline(&self.page),
             "law 4"
         );
-        // The Statement of Applicability prints the facilitator's reasons as typed, and those of the series name him.
+        // The Statement of Applicability prints the facilitator's reasons as typed, and those of
+        // the series name him.
         let assessment = self.report.split("\n## Statement of Applicability\n").next().unwrap();
         let naming = assessment.lines().filter(|it| it.contains(RESPONDENT));
         for line in naming {
@@ -231,7 +232,8 @@ impl Files {
         }
     }
 
-    /// The roadmap has each open finding of the summary with the same severity, and begins with the worst.
+    /// The roadmap has each open finding of the summary with the same severity, and begins with the
+    /// worst.
     fn check_roadmap(&self, page: &BoardSummary) {
         let recorded = self.record["findings"].as_array().unwrap().iter();
         let numbers: BTreeMap<Name, &Value> =

@@ -1,4 +1,5 @@
-//! The laws for imported reviews that have numbers on a scale of their own, for questions or for groups only.
+//! The laws for imported reviews that have numbers on a scale of their own, for questions or for
+//! groups only.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -41,7 +42,8 @@ fn table<'a>(
     ImportedContent { numbers, file: FILE.to_owned(), ..ImportedContent::default() }
 }
 
-/// Imports each table as a review. Returns the brief of the last, and the number of its questions below their target.
+/// Imports each table as a review. Returns the brief of the last, and the number of its questions
+/// below their target.
 fn import(framework: &Arc<Framework>, tables: Vec<ImportedContent>) -> (Brief, usize) {
     let mut world = World::from_seed(0, FACILITATOR, Arc::clone(framework));
     let create = Edit::CreateAssessment {

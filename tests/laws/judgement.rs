@@ -1,4 +1,5 @@
-//! Law 13: the reader is told what a rating rests on, and the lead's judgement is neither a strength nor progress.
+//! Law 13: the reader is told what a rating rests on, and the lead's judgement is neither a
+//! strength nor progress.
 
 use std::collections::BTreeSet;
 
@@ -103,7 +104,8 @@ fn a_judgement_is_no_strength_or_progress(now: &Round, judgements: &BTreeSet<Nod
     }
 }
 
-/// A finding isn't offered as fixed if its subject fell short last time, and since then answers have only gone missing.
+/// A finding isn't offered as fixed if its subject fell short last time, and since then answers
+/// have only gone missing.
 fn silence_fixes_nothing(plan: &PlanView, now: &Round, before: &Round) {
     let [new, old] = [now, before].map(|it| &it.ledger);
     for id in plan.recovered().map(|it| &it.finding.questions[0]) {
@@ -121,7 +123,8 @@ fn silence_fixes_nothing(plan: &PlanView, now: &Round, before: &Round) {
     }
 }
 
-/// Only a better answer of the same person, an agreement among colleagues, a check, evidence or another scope may show as a rise.
+/// Only a better answer of the same person, an agreement among colleagues, a check, evidence or
+/// another scope may show as a rise.
 fn a_rise_by_other_people_is_no_change(page: &BoardSummary, now: &Round, before: &Round) {
     let [new, old] = [now, before].map(|it| &it.ledger);
     let judgements = now.judgements();

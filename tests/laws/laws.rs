@@ -1,4 +1,5 @@
-//! The laws of a signed review. `statements` recomputes the figures of its sentences, and `list` has the laws of the plan.
+//! The laws of a signed review. `statements` recomputes the figures of its sentences, and `list`
+//! has the laws of the plan.
 
 use std::{cmp::Ordering, collections::BTreeSet, sync::Arc};
 

@@ -1,4 +1,5 @@
-//! Everything that was entered up to one review, in plain terms. A level is its position on the scale, from 0.
+//! Everything that was entered up to one review, in plain terms. A level is its position on the
+//! scale, from 0.
 
 mod list;
 mod rating;

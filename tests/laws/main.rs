@@ -14,12 +14,14 @@
 //! 12. A lower rating never gives a better page.
 //! 13. No judgement of the lead or missing answer is a strength or progress.
 //!
-//! Law 14, that no answer is recorded unless its person gave or confirmed it, is in `acceptance/intake/confirmed_answers.rs`.
+//! Law 14, that no answer is recorded unless its person gave or confirmed it, is in
+//! `acceptance/intake/confirmed_answers.rs`.
 //!
-//! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws compare the outputs with
-//! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks, and the number of a
-//! finding. `climb` plays teams that follow Muster's advice, and `steps` teams that follow its next step.
-//! `delivery` holds the promise to deliver answers against routes that fail and return.
+//! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws
+//! compare the outputs with that ledger. Of the product they trust only the scoring, which
+//! `tests/conformance` checks, and the number of a finding. `climb` plays teams that follow
+//! Muster's advice, and `steps` teams that follow its next step. `delivery` holds the promise to
+//! deliver answers against routes that fail and return.
 //!
 //! `MUSTER_SERIES` sets the number of series, and `MUSTER_SEED` the first one.
 
@@ -73,7 +75,8 @@ fn imported_pack() -> Arc<Framework> {
     Arc::new(import_framework(&file, &ImportOptions::default()).unwrap().framework)
 }
 
-/// Returns every pack, and then the smaller ones again, so that each takes a similar share of the time.
+/// Returns every pack, and then the smaller ones again, so that each takes a similar share of the
+/// time.
 fn packs() -> Vec<Arc<Framework>> {
     let mut all: Vec<_> = shipped_frameworks().into_iter().chain([imported_pack()]).collect();
     let again = all.iter().flat_map(|it| vec![Arc::clone(it); (300 / it.questions().len()).min(6)]);

@@ -1,6 +1,7 @@
 //! The board summary fits one sheet and 300 words, in English and German.
 //!
-//! `MUSTER_PAGES` names a folder for the files. `tests/system/reports` measures their type, and opens those for Word.
+//! `MUSTER_PAGES` names a folder for the files. `tests/system/reports` measures their type, and
+//! opens those for Word.
 
 use std::{fs, path::Path, sync::Arc};
 
@@ -81,7 +82,8 @@ fn commit(world: &mut World, intent: &impl Intent) {
     world.device(FACILITATOR).replica.commit_edits(changeset.into_edits(), NOW).unwrap();
 }
 
-/// Returns a review with 40 findings of its own, each with an action. All texts repeat `words` to a great length.
+/// Returns a review with 40 findings of its own, each with an action. All texts repeat `words` to a
+/// great length.
 fn crowded_review(framework: &Arc<Framework>, words: &str) -> (Workspace, ReviewId) {
     let text = |length| words.chars().cycle().take(length).collect::<String>().trim().to_owned();
     let mut world = World::from_seed(0, FACILITATOR, Arc::clone(framework));

@@ -1,4 +1,5 @@
-//! The rule for a rating agrees with a small model of it, on the states that three people can reach with one question.
+//! The rule for a rating agrees with a small model of it, on the states that three people can reach
+//! with one question.
 //!
 //! Each state is tried with a few random reviews. `MUSTER_ALL_RATINGS=1` tries it with all 1,600.
 
@@ -169,7 +170,8 @@ impl RealRule {
         check
     }
 
-    /// Returns the rating, and all that the next review gets. Some of the silent people say “don't know”.
+    /// Returns the rating, and all that the next review gets. Some of the silent people say “don't
+    /// know”.
     fn rate(
         &mut self,
         before: &Arc<EarlierJudgement>,
@@ -220,7 +222,8 @@ impl RealRule {
     }
 }
 
-/// Walks through the states of both. Returns the number of the model's states, regardless of the order of people.
+/// Walks through the states of both. Returns the number of the model's states, regardless of the
+/// order of people.
 fn compare_rules(rule: &str, middle: Combine) -> usize {
     let tries_all = setting("MUSTER_ALL_RATINGS").is_some();
     let mut real = RealRule::new(rule);
@@ -230,7 +233,8 @@ fn compare_rules(rule: &str, middle: Combine) -> usize {
         let mut reach = |state: Signed, stored: EarlierJudgement| {
             let mut key = state;
             key.levels.sort_unstable();
-            // After a check between reviews, Muster still has the rating that was below the check before it.
+            // After a check between reviews, Muster still has the rating that was below the check
+            // before it.
             let was_below = stored.ratings.values().any(|it| it.below_check.is_some());
             if seen.insert((key, was_below)) {
                 waiting.push((state, Arc::new(stored)));

@@ -66,7 +66,8 @@ pub(crate) struct Series {
     now: Timestamp,
     assessment: AssessmentId,
     people: Vec<MemberId>,
-    /// A guest who is asked in every review, and never answers. Without one, nobody has an assignment.
+    /// A guest who is asked in every review, and never answers. Without one, nobody has an
+    /// assignment.
     silent: Option<MemberId>,
     /// Typical height of the answers, from 0 to 4.
     maturity: usize,
@@ -272,7 +273,8 @@ impl Series {
         Edit::OpenReview { assessment: self.assessment, title, secrecy, due: None, assignments }
     }
 
-    /// Draws up to `most` questions. Half of them are essential or were judged before, so that causes meet.
+    /// Draws up to `most` questions. Half of them are essential or were judged before, so that
+    /// causes meet.
     fn some_questions(&mut self, most: usize) -> BTreeSet<NodeId> {
         let ledger = &self.ledger;
         let rng = &mut self.rng;
@@ -561,7 +563,8 @@ impl Series {
         self.ledger.day = self.now.date();
     }
 
-    /// Lets the months after `review` pass: actions are reported as done, dropped or deleted, and a target may be set.
+    /// Lets the months after `review` pass: actions are reported as done, dropped or deleted, and a
+    /// target may be set.
     fn pass_time(&mut self, review: ReviewId) {
         self.correct_estimates();
         self.pass_days(&[30, 182, 183, 366]);

@@ -18,7 +18,8 @@ use crate::{
     series::{FACILITATOR, FILE},
 };
 
-/// Number of kinds of [`Statement`] that a series can have. It never changes its edition or workspace.
+/// Number of kinds of [`Statement`] that a series can have. It never changes its edition or
+/// workspace.
 pub(crate) const KINDS: usize = 22;
 
 /// Reads the number with which a printed figure begins.
@@ -231,7 +232,8 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
     }
 }
 
-/// Returns whether `text` is the name or number of the level that `question` has, or a fraction beside it.
+/// Returns whether `text` is the name or number of the level that `question` has, or a fraction
+/// beside it.
 fn is_level_of(text: &str, round: &Round, question: &NodeId) -> bool {
     let framework = &round.ledger.framework;
     let scale = framework.scale_of(framework.node(question).unwrap()).unwrap();

@@ -1,8 +1,10 @@
-//! The law of the next step, held against random teams: for every role, the step is never refused and never passes
-//! waiting answers, and following it ends at a signed result, a shared estimate or a wait with a date.
+//! The law of the next step, held against random teams: for every role, the step is never refused
+//! and never passes waiting answers, and following it ends at a signed result, a shared estimate or
+//! a wait with a date.
 //!
-//! Each team does random things that no step suggests, and then follows its steps. A step is carried out with the intents
-//! that the front ends use, so a refusal fails the test. `tests/acceptance/cli/next_steps.rs` holds the terminal to the same steps.
+//! Each team does random things that no step suggests, and then follows its steps. A step is
+//! carried out with the intents that the front ends use, so a refusal fails the test.
+//! `tests/acceptance/cli/next_steps.rs` holds the terminal to the same steps.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -64,7 +66,8 @@ struct Team {
     serial: u8,
     /// One in this many answers is “Don't know”.
     ignorance: usize,
-    /// Whether every answer reaches the expected level. Only then can one unrated essential keep the tier open.
+    /// Whether every answer reaches the expected level. Only then can one unrated essential keep
+    /// the tier open.
     is_mature: bool,
     /// The steps that occurred.
     seen: BTreeSet<String>,
@@ -452,7 +455,8 @@ impl Team {
         self.commit(name, &changes);
     }
 
-    /// Lets everyone but some silent colleagues follow their steps, day by day, until the lead has nothing left but sharing.
+    /// Lets everyone but some silent colleagues follow their steps, day by day, until the lead has
+    /// nothing left but sharing.
     #[expect(clippy::wildcard_enum_match_arm, reason = "any other step fails the test")]
     fn conclude(&mut self) {
         for _ in 0..8 {

@@ -19,7 +19,8 @@ fn is_failure(today: &Ledger, weak: &Weakness) -> bool {
         || (weak.is_gap && today.framework.node(&weak.question).unwrap().essential)
 }
 
-/// Checks that each failed essential or check has a finding, as do the worst gaps, and that nothing else is proposed.
+/// Checks that each failed essential or check has a finding, as do the worst gaps, and that nothing
+/// else is proposed.
 pub(crate) fn proposals_are_the_failures_and_the_worst_gaps(today: &Ledger, rated: &Round) {
     let then = &rated.ledger;
     let weaknesses = today.weaknesses(rated);

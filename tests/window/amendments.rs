@@ -1,4 +1,5 @@
-//! Tests of accepting late answers, taking answers out, the question about the clock, and the names of a closed review.
+//! Tests of accepting late answers, taking answers out, the question about the clock, and the names
+//! of a closed review.
 
 use std::{collections::BTreeMap, sync::Arc};
 

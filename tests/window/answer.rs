@@ -1,7 +1,7 @@
 //! Tests of the page Answer: from the first question to submitting.
 //!
-//! Keys on this page: digits choose a level, Enter goes to the next question, `N` is “not applicable”, `C` focuses the
-//! comment, F4 opens the details.
+//! Keys on this page: digits choose a level, Enter goes to the next question, `N` is “not
+//! applicable”, `C` focuses the comment, F4 opens the details.
 
 use egui::{Event, Key, Modifiers, accesskit::Role};
 use egui_kittest::{
@@ -247,7 +247,8 @@ fn the_ending_submits_only_while_there_is_something_to_submit() {
     };
     // The answer is one minute old: it was given before the first submission, and after the second.
     assert!(!submits(ReviewState::Open, 1, &[]) && submits(ReviewState::Open, 2, &[]));
-    // Afterwards only late answers are left, which a facilitator can accept until the review is closed.
+    // Afterwards only late answers are left, which a facilitator can accept until the review is
+    // closed.
     assert!(
         !submits(ReviewState::Revealed, 2, &[]) && submits(ReviewState::Revealed, 2, &[question])
     );

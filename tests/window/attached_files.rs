@@ -44,7 +44,8 @@ fn answer_with_evidence() -> Answer {
     }
 }
 
-/// Opens Answer with an attached file of this status. Another device, which is online, has the file too.
+/// Opens Answer with an attached file of this status. Another device, which is online, has the file
+/// too.
 fn open_answer_page(status: FileStatus) -> (Harness<'static, App>, FakeNode) {
     let test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open);
     let mut node_state =
@@ -151,7 +152,8 @@ fn a_workspace_under_a_passphrase_is_unlocked_on_home() {
     assert!(!last.contains("kettles"), "{last}");
 }
 
-/// Returns a review with a result, and with a file, a saved email and a file that hasn't arrived as evidence.
+/// Returns a review with a result, and with a file, a saved email and a file that hasn't arrived as
+/// evidence.
 pub(crate) fn review_with_attachments() -> NodeState {
     let names = [(1, "Jonas's minutes.pdf"), (2, "Re: your questions.eml"), (3, "rota.xlsx")];
     let id = |byte| FileId::from_bytes([byte; 32]);

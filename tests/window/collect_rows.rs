@@ -1,4 +1,5 @@
-//! Tests of the rows on Collect: members with their devices and roles, join requests and invitations.
+//! Tests of the rows on Collect: members with their devices and roles, join requests and
+//! invitations.
 
 use std::sync::Arc;
 

@@ -35,7 +35,8 @@ fn with_conflict() -> TestReview {
     test_review.answer(MARA, QUESTION, level(4)).conflicting_answer(QUESTION, level(2))
 }
 
-/// Two facilitators recorded different agreed answers to one question concurrently. The user has `role`.
+/// Two facilitators recorded different agreed answers to one question concurrently. The user has
+/// `role`.
 fn conflicting_agreements(role: Role) -> NodeState {
     let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
     set_own_role(&mut test_review.workspace, role);

@@ -1,7 +1,7 @@
 //! Takes pictures of the screens and dialogs that the tests open, if `MUSTER_SHEET` names a folder.
 //!
-//! Each is taken when it first appears, and again whenever it is fuller than before. `tests/system/contact-sheet` puts
-//! them together.
+//! Each is taken when it first appears, and again whenever it is fuller than before.
+//! `tests/system/contact-sheet` puts them together.
 
 #![expect(
     clippy::cast_possible_truncation,
@@ -18,7 +18,8 @@ use muster_window::widgets::dialog::FrontDialog;
 
 use crate::{DEFAULT_SIZE, Picture};
 
-/// The fullest picture of each subject so far: the height of a dialog, or the number of shapes on a screen.
+/// The fullest picture of each subject so far: the height of a dialog, or the number of shapes on a
+/// screen.
 static FULLEST: Mutex<BTreeMap<String, usize>> = Mutex::new(BTreeMap::new());
 
 pub(crate) struct Camera {

@@ -1,4 +1,5 @@
-//! Sync files between colleagues, over real nodes. `tests/journeys/by_email.rs` plays those that travel by email.
+//! Sync files between colleagues, over real nodes. `tests/journeys/by_email.rs` plays those that
+//! travel by email.
 
 use std::{fs, path::Path};
 

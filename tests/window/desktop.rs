@@ -1,4 +1,5 @@
-//! Tests of the desktop's habits: the menu of a text field, the size of the window, and dropping several files.
+//! Tests of the desktop's habits: the menu of a text field, the size of the window, and dropping
+//! several files.
 
 use std::{collections::BTreeSet, fs, path::PathBuf};
 

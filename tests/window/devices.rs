@@ -36,7 +36,8 @@ fn peer(sync: &mut SyncState, position: usize) -> &mut PeerDevice {
     sync.peers.get_mut(&fake_node::device_id(1, position)).unwrap()
 }
 
-/// Returns `test` on a device that is online. Jonas has the same result; Li Na has all changes, but another result.
+/// Returns `test` on a device that is online. Jonas has the same result; Li Na has all changes, but
+/// another result.
 fn online(test: TestReview, change: impl FnOnce(&mut SyncState)) -> NodeState {
     let review = test.review.id;
     let mut state = test.node_state();

@@ -5,7 +5,8 @@ use muster_window::{theme, widgets::dialog::FrontDialog};
 
 use crate::DEFAULT_SIZE;
 
-/// Files of the dialogs that are there to be read: guides, help, messages, licences, a framework and the state of sync.
+/// Files of the dialogs that are there to be read: guides, help, messages, licences, a framework
+/// and the state of sync.
 const READING: [&str; 5] = ["guide.rs", "overlays.rs", "about.rs", "frameworks.rs", "exchange.rs"];
 
 /// Panics if `dialog` leaves a window of the default size, or has two primary buttons, two boxes of

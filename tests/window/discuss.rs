@@ -1,6 +1,7 @@
 //! Tests of the page Discuss: agreed answers with kind, reason and dissent.
 //!
-//! Keys on this page: digits choose a level, Enter records, `F` switches the full screen, F4 opens the details.
+//! Keys on this page: digits choose a level, Enter records, `F` switches the full screen, F4 opens
+//! the details.
 
 use egui::Key;
 use egui_kittest::{Harness, kittest::Queryable as _};

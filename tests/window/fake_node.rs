@@ -87,7 +87,8 @@ pub(super) struct FakeNodeState {
 }
 
 impl FakeNodeState {
-    /// Applies the next requested change to the node's state. It must consist of answers, or submit them.
+    /// Applies the next requested change to the node's state. It must consist of answers, or submit
+    /// them.
     pub(super) fn save_next(&mut self) {
         let Some(changeset) = self.changesets.get(self.saved).cloned() else { return };
         self.saved += 1;
@@ -135,7 +136,8 @@ impl FakeNodeState {
         }
     }
 
-    /// Removes an unanswered request of the type `R`: the oldest change, or the latest of other requests.
+    /// Removes an unanswered request of the type `R`: the oldest change, or the latest of other
+    /// requests.
     pub(super) fn take_call<R: Request>(&mut self) -> Option<Call<R>> {
         let is_wanted = |index: &usize| self.unanswered[*index].is::<Call<R>>();
         let mut positions = (0..self.unanswered.len()).filter(is_wanted);
@@ -153,7 +155,8 @@ impl FakeNodeState {
         is_latest
     }
 
-    /// Replies to the request that just arrived, if tests don't check requests of its type. Returns whether it did.
+    /// Replies to the request that just arrived, if tests don't check requests of its type. Returns
+    /// whether it did.
     fn answer_routine_request(&mut self) -> bool {
         self.answer(|node, it: ReadUnsavedText| {
             node.unsaved_texts.get(&it.workspace).cloned().unwrap_or_default()
@@ -240,7 +243,8 @@ impl FakeNodeState {
 /// Expected value of [`FakeNode::requested`] if the window has sent no request.
 pub(super) const NO_REQUESTS: [&str; 0] = [];
 
-/// A bridge that the window and the test share: the window sends requests, the test reads and answers them.
+/// A bridge that the window and the test share: the window sends requests, the test reads and
+/// answers them.
 #[derive(Debug, Clone, Default)]
 pub(super) struct FakeNode(Rc<RefCell<FakeNodeState>>);
 
@@ -280,7 +284,8 @@ impl NodeBridge for FakeNode {
         Arc::clone(&self.0.borrow().node_state)
     }
 
-    /// Replies immediately to routine requests. Lists all others in `requested`, for the test to answer.
+    /// Replies immediately to routine requests. Lists all others in `requested`, for the test to
+    /// answer.
     fn send(&mut self, call: Box<dyn AnyCall>) {
         let mut node = self.0.borrow_mut();
         let text = format!("{call:?}");
@@ -370,7 +375,8 @@ fn members(number: u8, people: &[&str]) -> BTreeMap<MemberId, Member> {
         .collect()
 }
 
-/// Returns workspace number `number` with members of these names. The first one is the user and its owner.
+/// Returns workspace number `number` with members of these names. The first one is the user and its
+/// owner.
 pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
     let members = members(number, people);
     Workspace {
@@ -482,8 +488,9 @@ pub(super) fn open_review(
     workspace.reviews.insert(review.id, Arc::new(review));
 }
 
-/// Returns a sync status in which two changes exist only on the user's device. The second member has all changes and is
-/// online, the third was seen an hour ago, and further ones were never connected.
+/// Returns a sync status in which two changes exist only on the user's device. The second member
+/// has all changes and is online, the third was seen an hour ago, and further ones were never
+/// connected.
 pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState {
     let mut sync = SyncState { mode, only_here: 2, ..SyncState::default() };
     sync.switches.direct = (mode == NetworkMode::Lan).then_some(DirectSync::LocalNetwork);

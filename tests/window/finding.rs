@@ -1,4 +1,5 @@
-//! Tests of the command palette, list filters, copying text, and files on desktops without a file dialog.
+//! Tests of the command palette, list filters, copying text, and files on desktops without a file
+//! dialog.
 
 use egui::{Key, Modifiers, OutputCommand, Vec2};
 use egui_kittest::{Harness, kittest::Queryable as _};

@@ -1,4 +1,5 @@
-//! Tests of folders in the window: their list, inviting and joining through one, and their part in a removal.
+//! Tests of folders in the window: their list, inviting and joining through one, and their part in
+//! a removal.
 
 use std::{
     fs,
@@ -118,7 +119,8 @@ fn open_invitation(data_dir: &Path, home: &Path, invitation: &str) -> Harness<'s
     window
 }
 
-/// Creates Mara's workspace with a review and a shared folder below `home`. Returns her window, which invites Ben.
+/// Creates Mara's workspace with a review and a shared folder below `home`. Returns her window,
+/// which invites Ben.
 fn begin_with_folder(home: &Path, role: &str) -> (Harness<'static, App>, PathBuf) {
     let shared = home.join("OneDrive - Northwind").join("Security review");
     fs::create_dir_all(&shared).unwrap();

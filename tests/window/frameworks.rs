@@ -62,7 +62,8 @@ pub(super) fn imported_frameworks(data_dir: &Path) -> Vec<Arc<Framework>> {
     library::read_library(&[data_dir.to_owned(), workspace_folder]).frameworks
 }
 
-/// Drops a file on the window, and waits until the window shows `expected`. Returns the folder of the file.
+/// Drops a file on the window, and waits until the window shows `expected`. Returns the folder of
+/// the file.
 pub(super) fn drop_file_and_wait(
     window: &mut Harness<'_, App>,
     (name, content): (&str, &str),

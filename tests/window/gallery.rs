@@ -1,4 +1,5 @@
-//! Draws every widget and chart with long and unusual texts, and checks their accessible names and sizes.
+//! Draws every widget and chart with long and unusual texts, and checks their accessible names and
+//! sizes.
 
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_core::charts::trend::{TrendReview, draw_trend};

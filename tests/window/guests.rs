@@ -1,5 +1,5 @@
-//! Tests of guests, members without Muster: they are added on Collect, their answers are recorded on Answer, and their
-//! replies by mail are imported.
+//! Tests of guests, members without Muster: they are added on Collect, their answers are recorded
+//! on Answer, and their replies by mail are imported.
 
 use std::fs;
 

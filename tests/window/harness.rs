@@ -1,5 +1,5 @@
-//! Helpers that drive the window without a display. They find widgets by their accessible names, as a screen reader
-//! does. The tests of the window and the acceptance tests share them.
+//! Helpers that drive the window without a display. They find widgets by their accessible names, as
+//! a screen reader does. The tests of the window and the acceptance tests share them.
 
 #![expect(
     clippy::indexing_slicing,
@@ -40,13 +40,14 @@ pub const DEFAULT_SIZE: Vec2 = vec2(1280.0, 720.0);
 /// Smallest supported window sizes: a small laptop, and the same with text at 150 %.
 pub const SMALL_SIZES: [Vec2; 2] = [vec2(900.0, 700.0), vec2(600.0, 466.0)];
 
-/// The window's fonts without the shapes of their glyphs. A text has the same size in them, and egui saves the time to
-/// rasterise pixels that no test looks at.
+/// The window's fonts without the shapes of their glyphs. A text has the same size in them, and
+/// egui saves the time to rasterise pixels that no test looks at.
 static FONTS_WITHOUT_OUTLINES: LazyLock<FontDefinitions> = LazyLock::new(|| {
     let mut fonts = theme::fonts();
     for font in fonts.font_data.values_mut() {
         let mut bytes = font.bytes().to_vec();
-        // A TrueType file begins with the list of its tables. The table `glyf` holds the outlines and is renamed.
+        // A TrueType file begins with the list of its tables. The table `glyf` holds the outlines
+        // and is renamed.
         let name = bytes.windows(4).position(|it| it == b"glyf").unwrap();
         bytes[name + 3] = b'_';
         *font = Arc::new(FontData::from_owned(bytes).tweak(font.tweak.clone()));
@@ -84,7 +85,8 @@ pub fn open_with_bridge_sized(bridge: Box<dyn NodeBridge>, size: Vec2) -> Harnes
 pub fn draw_app(app: App, size: Vec2) -> Harness<'static, App> {
     Harness::builder()
         .with_size(size)
-        // A node on its own threads may wake the window several times. A window that never settles still fails.
+        // A node on its own threads may wake the window several times. A window that never settles
+        // still fails.
         .with_max_steps(16)
         .with_context_setup(|ctx| {
             theme::install(ctx);
@@ -157,7 +159,8 @@ pub fn type_into(harness: &mut Harness<'_, App>, name: &str, text: &str) {
     harness.run();
 }
 
-/// Pause between two polls. A node ends the pause early when it has news; other background threads don't.
+/// Pause between two polls. A node ends the pause early when it has news; other background threads
+/// don't.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// Number of polls before a wait fails: two minutes.
 pub const MAX_POLLS: usize = 24_000;
@@ -191,7 +194,8 @@ pub fn wait_for(harness: &mut Harness<'_, App>, name: &str) {
     harness.run();
 }
 
-/// Chooses `entry` in the list called `list` on the page that maps a table, and waits until the table is read again.
+/// Chooses `entry` in the list called `list` on the page that maps a table, and waits until the
+/// table is read again.
 pub fn choose_in_table(window: &mut Harness<'_, App>, list: &str, entry: &str) {
     window.get_by_role_and_label(Role::ComboBox, list).click_accesskit();
     window.run();

@@ -1,5 +1,5 @@
-//! Tests of interrupted work: others reveal or close the review meanwhile, an answer still lacks its reason, a dialog is
-//! opened again, the order of questions changes while a group agrees.
+//! Tests of interrupted work: others reveal or close the review meanwhile, an answer still lacks
+//! its reason, a dialog is opened again, the order of questions changes while a group agrees.
 //!
 //! [`keys`] explains which letters are commands on the pages Answer and Agree.
 
@@ -80,7 +80,8 @@ fn not_applicable_without_a_reason_is_marked_as_unsaved_and_can_be_withdrawn() {
     assert!(shows(&window, "1 answer isn't saved yet"));
     press(&mut window, "Show what is missing");
 
-    // This button withdraws “not applicable”. The first undo restores that choice; the second removes it again.
+    // This button withdraws “not applicable”. The first undo restores that choice; the second
+    // removes it again.
     press(&mut window, "It applies after all");
     assert_eq!(field_value(&window, "Note"), "no ships");
     send_in_one_frame(&mut window, chord(Modifiers::CTRL | Modifiers::COMMAND, Key::Z));

@@ -1,4 +1,5 @@
-//! Tests of the interview: typing goes into the note, which is kept without a level and shown only to facilitators.
+//! Tests of the interview: typing goes into the note, which is kept without a level and shown only
+//! to facilitators.
 
 use egui::{Event, Key, Modifiers};
 use egui_kittest::{Harness, kittest::Queryable as _};

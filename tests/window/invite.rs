@@ -1,4 +1,5 @@
-//! Tests of inviting people and devices: the terms of an invitation, its text, and its row on Collect.
+//! Tests of inviting people and devices: the terms of an invitation, its text, and its row on
+//! Collect.
 
 use std::sync::Arc;
 

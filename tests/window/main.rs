@@ -1,7 +1,9 @@
-//! Tests of the window without a display. They find widgets by their accessible names, as a screen reader does.
+//! Tests of the window without a display. They find widgets by their accessible names, as a screen
+//! reader does.
 //!
-//! In the tests, `window` is an `egui_kittest` harness: `window.state()` is the [`App`], and `window.state().state()`
-//! its `WindowState`. Most tests run over a [`FakeNode`] and check the requests that it received.
+//! In the tests, `window` is an `egui_kittest` harness: `window.state()` is the [`App`], and
+//! `window.state().state()` its `WindowState`. Most tests run over a [`FakeNode`] and check the
+//! requests that it received.
 
 // Clippy allows `unwrap` in helper functions only in a module for tests.
 #![cfg(test)]
@@ -147,7 +149,8 @@ fn open_sync_details(window: &mut Harness<'_, App>) {
     window.run();
 }
 
-/// Goes to Result, and opens the link or the entry of its menu that begins with `link`, unless it is open.
+/// Goes to Result, and opens the link or the entry of its menu that begins with `link`, unless it
+/// is open.
 fn show_detail(window: &mut Harness<'_, App>, link: &str) {
     use egui_kittest::kittest::{NodeT as _, Queryable as _};
     window.state_mut().state_mut().go(Screen::Result);
@@ -201,7 +204,8 @@ fn reply<R: Request>(
     window.run();
 }
 
-/// Presses “Conflicts” in the sidebar. The window may have opened on that page, because it has the next step.
+/// Presses “Conflicts” in the sidebar. The window may have opened on that page, because it has the
+/// next step.
 fn open_conflicts(window: &mut Harness<'_, App>) {
     window.get_by_role_and_label(egui::accesskit::Role::Tab, "Conflicts").click();
     window.run();

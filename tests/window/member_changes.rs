@@ -1,4 +1,5 @@
-//! Changes of members, roles and devices that are made in the window of one device and checked on another.
+//! Changes of members, roles and devices that are made in the window of one device and checked on
+//! another.
 
 use muster_base::ids::MemberId;
 use muster_core::navigation::screen::Screen;

@@ -311,7 +311,8 @@ fn same_as_last_time_keeps_assignments_smaller_than_a_dimension() {
     assert!(fake_node.requested()[0].contains(&format!("({jonas:?}, {part:?})")));
 }
 
-/// Returns an earlier version of the framework: one question has another text, and one was removed later.
+/// Returns an earlier version of the framework: one question has another text, and one was removed
+/// later.
 fn earlier_framework() -> Arc<Framework> {
     let mut pack = framework().pack().clone();
     "0".clone_into(&mut pack.version);

@@ -1,5 +1,5 @@
-//! Renders a frame of the window to pixels. The triangles are filled here, because the renderer of `egui_kittest` needs
-//! a graphics driver.
+//! Renders a frame of the window to pixels. The triangles are filled here, because the renderer of
+//! `egui_kittest` needs a graphics driver.
 
 #![expect(
     clippy::cast_possible_truncation,
@@ -67,8 +67,8 @@ impl Picture {
         encoder.write_header().unwrap().write_image_data(self.pixels.as_flattened()).unwrap();
     }
 
-    /// Returns whether both pictures are equal, apart from rounding. Up to four pixels may differ: a pixel's centre can
-    /// lie on the edge of a triangle.
+    /// Returns whether both pictures are equal, apart from rounding. Up to four pixels may differ:
+    /// a pixel's centre can lie on the edge of a triangle.
     pub fn looks_like(&self, other: &Self) -> bool {
         let pairs = self.pixels.iter().zip(&other.pixels).filter(|(a, b)| a != b);
         let different = pairs.filter(|(a, b)| (0..3).any(|at| a[at].abs_diff(b[at]) > ROUNDING));

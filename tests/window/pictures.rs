@@ -1,4 +1,5 @@
-//! Compares the main pages, drawn from fixed data, with `tests/pictures`. `UPDATE_EXPECT=1` updates the pictures.
+//! Compares the main pages, drawn from fixed data, with `tests/pictures`. `UPDATE_EXPECT=1` updates
+//! the pictures.
 
 use std::{env, path::Path};
 

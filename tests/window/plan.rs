@@ -1,4 +1,5 @@
-//! Tests of the page Plan: actions from gaps and disagreements, rights, conflicting edits, and undo.
+//! Tests of the page Plan: actions from gaps and disagreements, rights, conflicting edits, and
+//! undo.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -90,7 +91,8 @@ fn due(text: &str) -> ActionEntry {
     ActionEntry::Due(Some(text.parse().unwrap()))
 }
 
-/// Returns a review with three actions: an overdue one of the user, one of a third party, and a closed one.
+/// Returns a review with three actions: an overdue one of the user, one of a third party, and a
+/// closed one.
 pub(super) fn test_review() -> TestReview {
     let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed)
         .answer_all(2)

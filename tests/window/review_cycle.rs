@@ -176,7 +176,8 @@ fn first_label(window: &Harness<'_, App>, name: &str) -> Option<String> {
     window.query_all_by_label_contains(name).next().and_then(|it| it.accesskit_node().label())
 }
 
-/// Keys that answer the first six questions with level 3. The others stay unanswered: a few answers suffice.
+/// Keys that answer the first six questions with level 3. The others stay unanswered: a few answers
+/// suffice.
 const ALL_LEVEL_3: [Key; 6] = [Key::Num3; 6];
 
 fn open_first_review(team: &Team) {

@@ -71,7 +71,8 @@ fn open_page(node_state: NodeState, screen: Screen) -> (Harness<'static, App>, F
     (window, fake_node)
 }
 
-/// Returns the text with which `screen` tells `viewer` about missing rights; `None` if no rights are missing.
+/// Returns the text with which `screen` tells `viewer` about missing rights; `None` if no rights
+/// are missing.
 fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
     use Role::{Facilitator, Observer, Owner, Respondent};
     use Viewer::{Member, Removed};
@@ -181,8 +182,8 @@ fn can_be_pressed(it: &AccessKitNode<'_>) -> bool {
     matches!(it.role(), Button | CheckBox | RadioButton) && !it.is_disabled()
 }
 
-/// Returns the names of all enabled buttons. Rows of questions contain a question mark and are left out, because they only
-/// lead to the question.
+/// Returns the names of all enabled buttons. Rows of questions contain a question mark and are left
+/// out, because they only lead to the question.
 fn enabled_buttons(window: &Harness<'_, App>) -> BTreeSet<String> {
     let buttons = window.query_all(By::new().predicate(can_be_pressed));
     let names = buttons.filter_map(|it| it.accesskit_node().label());
@@ -246,7 +247,8 @@ fn no_enabled_button_sends_an_edit_that_a_revealed_or_closed_review_would_refuse
         let (mut window, fake_node) =
             open_page(node_state(Secrecy::Open, state, Viewer::Member(role)), Screen::Settings);
         files::ask_in_window(&window.ctx);
-        // Collected on Settings: these include the buttons of the sidebar and the status line, which every page has.
+        // Collected on Settings: these include the buttons of the sidebar and the status line,
+        // which every page has.
         let common_buttons = enabled_buttons(&window);
         for screen in
             [Screen::Collect, Screen::Answer, Screen::Discuss, Screen::Result, Screen::Plan]

@@ -1,4 +1,5 @@
-//! Tests of the dialog with recovery code, backup folder and key, and of the findings in the status line.
+//! Tests of the dialog with recovery code, backup folder and key, and of the findings in the status
+//! line.
 
 use std::{fs, path::Path, sync::Arc};
 
@@ -43,7 +44,8 @@ const TITLE: &str = "Set up a backup";
 const STEP: &str = "Status: Set up a backup";
 const CONFIRMATION: &str = "I have the code";
 
-/// Returns Mara's workspace, in which she is alone with a review in `state`. `change` adjusts its sync status.
+/// Returns Mara's workspace, in which she is alone with a review in `state`. `change` adjusts its
+/// sync status.
 fn lone_user(state: ReviewState, change: impl FnOnce(&mut SyncState)) -> NodeState {
     let mut workspace = fake_node::workspace(1, "Harbour", &["Mara"]);
     fake_node::open_review(&mut workspace, "2026 H2", Secrecy::Blind, state);
@@ -67,7 +69,8 @@ fn is_disabled(window: &Harness<'_, App>, name: &str) -> bool {
     window.get_by_label(name).accesskit_node().is_disabled()
 }
 
-/// Creates a workspace over a real node, finishes its first review, and postpones the dialog. Returns the code.
+/// Creates a workspace over a real node, finishes its first review, and postpones the dialog.
+/// Returns the code.
 fn postpone_first_dialog(data_dir: &Path) -> String {
     let mut window = open_offline(data_dir);
     create_empty_workspace(&mut window, "Harbour");

@@ -1,4 +1,5 @@
-//! The rule of a blind review: nothing that the user sees depends on other people's levels and notes.
+//! The rule of a blind review: nothing that the user sees depends on other people's levels and
+//! notes.
 
 use egui_kittest::kittest::{By, NodeT as _, Queryable as _};
 use muster_core::navigation::screen::Screen;
@@ -20,7 +21,8 @@ use super::{
 
 const QUESTION: &str = "leadership.ownership";
 
-/// Returns two states of a facilitator who has all keys and is still answering. Only the others' answers differ.
+/// Returns two states of a facilitator who has all keys and is still answering. Only the others'
+/// answers differ.
 fn twins() -> [NodeState; 2] {
     [(1, "quince"), (5, "walnut")].map(|(chosen, note)| {
         let mut test = TestReview::begin(Secrecy::Blind, ReviewState::Open)

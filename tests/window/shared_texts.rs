@@ -52,7 +52,8 @@ fn connected_windows(devices: &TwoDevices) -> [Window; 2] {
     })
 }
 
-/// Opens an editor with `button`, and puts the cursor at the end of `field`. Returns the field's text.
+/// Opens an editor with `button`, and puts the cursor at the end of `field`. Returns the field's
+/// text.
 fn begin(window: &mut Window, button: &str, field: &str) -> String {
     window.state_mut().state_mut().go(Screen::Result);
     wait_until(window, |it| shows_text(it, button));

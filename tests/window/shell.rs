@@ -1,4 +1,5 @@
-//! Tests of everything around the pages: keys, palette, help, sidebar, status line, messages, and an idle window.
+//! Tests of everything around the pages: keys, palette, help, sidebar, status line, messages, and
+//! an idle window.
 
 use egui::{Modifiers, accesskit::Role};
 use egui_kittest::{

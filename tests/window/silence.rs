@@ -41,7 +41,8 @@ fn opened(hours: u64) -> TestReview {
     test
 }
 
-/// Opens Collect with a shared folder. The others were heard of just now, unless `change` says otherwise.
+/// Opens Collect with a shared folder. The others were heard of just now, unless `change` says
+/// otherwise.
 fn open_collect(
     test: TestReview,
     change: impl FnOnce(&mut SyncState),

@@ -1,4 +1,5 @@
-//! Tests of typing while the display and the disk are slow. Each key must count for the question that the user saw.
+//! Tests of typing while the display and the disk are slow. Each key must count for the question
+//! that the user saw.
 //!
 //! [`keys`] explains which letters are commands on the pages Answer and Agree.
 
@@ -41,8 +42,9 @@ impl SlowWindow {
         self.window.state_mut().receive(&ctx, &mut self.input);
     }
 
-    /// Draws a frame directly, as eframe and [`App::close`] do. The harness would wrap the app in a further `Ui`, which
-    /// changes the ids of widgets, so a field would lose the focus when the window closes.
+    /// Draws a frame directly, as eframe and [`App::close`] do. The harness would wrap the app in a
+    /// further `Ui`, which changes the ids of widgets, so a field would lose the focus when the
+    /// window closes.
     fn draw_frame(&mut self) {
         self.receive();
         let input = std::mem::take(&mut self.input);
@@ -55,7 +57,8 @@ impl SlowWindow {
         drawn.textures_delta.clear();
     }
 
-    /// Misses a frame as eframe does while the display is slow or the window is covered: the input waits for the next frame.
+    /// Misses a frame as eframe does while the display is slow or the window is covered: the input
+    /// waits for the next frame.
     fn miss_frame(&mut self) {
         self.receive();
         let ctx = self.window.ctx.clone();
@@ -85,8 +88,8 @@ impl SlowWindow {
     }
 }
 
-/// Returns an answer to `question`, and the key events that enter it and lead to the next question. The answer's kind
-/// depends on `index`.
+/// Returns an answer to `question`, and the key events that enter it and lead to the next question.
+/// The answer's kind depends on `index`.
 fn answer_to(question: &str, index: usize) -> (Answer, Vec<Event>) {
     let submit = || chord(Modifiers::CTRL | Modifiers::COMMAND, Key::Enter);
     let digit = index % 5 + 1; // one of the five levels

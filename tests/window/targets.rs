@@ -167,7 +167,8 @@ fn the_page_fits_a_small_window() {
     }
 }
 
-/// Returns a framework whose second tier also depends on a fact, a number that a facilitator enters.
+/// Returns a framework whose second tier also depends on a fact, a number that a facilitator
+/// enters.
 fn framework_with_fact() -> Arc<Framework> {
     let text =
         String::from_utf8(shipped_framework("it-security").unwrap().canonical_bytes()).unwrap();

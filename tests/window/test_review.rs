@@ -75,7 +75,8 @@ pub(super) struct TestReview {
 }
 
 impl TestReview {
-    /// Has Mara choose the highest level wherever no one has answered, so that Discuss lists only disagreements.
+    /// Has Mara choose the highest level wherever no one has answered, so that Discuss lists only
+    /// disagreements.
     pub(super) fn rate_the_rest(mut self) -> Self {
         let framework = Arc::clone(&self.framework);
         for question in framework.questions() {
@@ -123,7 +124,8 @@ impl TestReview {
         Self { workspace, review, framework }
     }
 
-    /// Creates a revealed review in which Mara and Jonas disagree on two questions. One answer has a note.
+    /// Creates a revealed review in which Mara and Jonas disagree on two questions. One answer has
+    /// a note.
     pub(super) fn with_disagreements() -> Self {
         let note = "The mandate was never signed".to_owned();
         Self::begin(Secrecy::Open, ReviewState::Revealed)
@@ -170,8 +172,8 @@ impl TestReview {
         self.answer(PRIYA, "leadership.ownership", level(her_level))
     }
 
-    /// Sets the target of a dimension or question. `others` are conflicting targets, each with the position of its
-    /// author in [`PEOPLE`] and its level.
+    /// Sets the target of a dimension or question. `others` are conflicting targets, each with the
+    /// position of its author in [`PEOPLE`] and its level.
     pub(super) fn target(mut self, node: &str, level: u32, others: &[(usize, u32)]) -> Self {
         let authored_setting = |position: usize, level: u32| AuthoredSetting {
             value: Some(TargetLevel::Option(format!("level{level}").parse().unwrap())),

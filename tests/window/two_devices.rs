@@ -34,7 +34,8 @@ const SYNC_TIMEOUT_MS: u64 = 20_000;
 
 /// Data folder of Mara's laptop.
 pub(super) const LAPTOP: &str = "laptop";
-/// Data folder of the second device, a tablet. It belongs to Jonas, or in [`TwoDevices::of_one_member`] to Mara.
+/// Data folder of the second device, a tablet. It belongs to Jonas, or in
+/// [`TwoDevices::of_one_member`] to Mara.
 pub(super) const PAD: &str = "pad";
 
 /// Laptop and pad in one workspace, which Mara owns. Both are offline until a test starts them.
@@ -155,7 +156,8 @@ async fn open_shared_review(folder: &Path, joining: JoiningPerson) -> WorkspaceI
     workspace
 }
 
-/// Starts laptop and pad. Mara creates a workspace and an assessment on the laptop, and the pad joins.
+/// Starts laptop and pad. Mara creates a workspace and an assessment on the laptop, and the pad
+/// joins.
 pub(super) async fn create_and_join(
     folder: &Path,
     joining: JoiningPerson,

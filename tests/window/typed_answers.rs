@@ -1,4 +1,5 @@
-//! Tests of questions that are answered with a text or a number: their focus, their keys and their numbers.
+//! Tests of questions that are answered with a text or a number: their focus, their keys and their
+//! numbers.
 
 use egui::{Event, Key, Modifiers};
 use muster_core::navigation::screen::Screen;

@@ -1,4 +1,5 @@
-//! Tests of typing: every key counts in its order, text is never taken for a command, and unsaved text survives a restart.
+//! Tests of typing: every key counts in its order, text is never taken for a command, and unsaved
+//! text survives a restart.
 
 use egui::{Event, Key, Modifiers, RawInput};
 use egui_kittest::{
@@ -56,9 +57,10 @@ fn key_of(letter: char) -> Key {
 /// Returns the events of typing `text`, as a keyboard sends them.
 ///
 /// Outside text fields, digits choose levels and letters are commands:
-/// - Answer: `\n` goes to the next question, `c` focuses the comment, `v` the evidence, `n` is “not applicable”, `e`
-///   marks the answer as tested, `m` flags the question.
-/// - Agree: `a` is “agreed”, `d` “decided for others”, `h` hides names, `f` switches the full screen.
+/// - Answer: `\n` goes to the next question, `c` focuses the comment, `v` the evidence, `n` is “not
+///   applicable”, `e` marks the answer as tested, `m` flags the question.
+/// - Agree: `a` is “agreed”, `d` “decided for others”, `h` hides names, `f` switches the full
+///   screen.
 /// - Plan: `n` adds an action.
 pub(super) fn keys(text: &str) -> Vec<Event> {
     let key_events = |letter: char| {
@@ -82,8 +84,8 @@ pub(super) fn chord(modifiers: Modifiers, key: Key) -> Vec<Event> {
     vec![event(true), event(false)]
 }
 
-/// Sends all `events` in one frame, as after a delay. Then runs the window until it has handled them and saved typed
-/// text, and lets time pass until its messages have disappeared.
+/// Sends all `events` in one frame, as after a delay. Then runs the window until it has handled
+/// them and saved typed text, and lets time pass until its messages have disappeared.
 pub(super) fn send_in_one_frame(window: &mut Harness<'static, App>, events: Vec<Event>) {
     /// Frames of a quarter of a second each. Typed text is saved after two seconds.
     const QUIET_FRAMES: usize = 12;

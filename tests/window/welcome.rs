@@ -56,7 +56,8 @@ fn a_pasted_invitation_opens_join() {
     assert_eq!(window.state().state().screen, Screen::Welcome);
 }
 
-/// Fills in the open dialog with an address and a recovery code, and presses Restore. Returns the code.
+/// Fills in the open dialog with an address and a recovery code, and presses Restore. Returns the
+/// code.
 fn restore_from_colleague(window: &mut Harness<'_, App>) -> String {
     let endpoint = fake_node::identity().device_card("").endpoint;
     let address =

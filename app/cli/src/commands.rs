@@ -1,7 +1,7 @@
 //! The tree of commands, with one file for each.
 //!
-//! A command has `Args`, whose doc comment is its help, and `run`. It imports no other command: shared code is in the
-//! modules outside this one, and rules are in the use cases.
+//! A command has `Args`, whose doc comment is its help, and `run`. It imports no other command:
+//! shared code is in the modules outside this one, and rules are in the use cases.
 
 mod action;
 mod agree;
@@ -82,8 +82,8 @@ pub(crate) enum DataCommand {
     Framework(framework::Command),
     /// Work together through a shared folder, or keep a backup in one
     ///
-    /// With a shared folder, no two people have to be online together. Every command reads the folders first and writes
-    /// to them last. The window and `muster serve` look every 30 seconds.
+    /// With a shared folder, no two people have to be online together. Every command reads the
+    /// folders first and writes to them last. The window and `muster serve` look every 30 seconds.
     #[command(subcommand)]
     Folder(folder::Command),
     /// Manage the organisations on this device, and their recovery codes
@@ -99,7 +99,8 @@ impl DataCommand {
         if needs_network { NetworkNeed::Network } else { NetworkNeed::NoNetwork }
     }
 
-    /// Returns whether `serve` pauses for the command, which needs the network itself or changes the set of workspaces.
+    /// Returns whether `serve` pauses for the command, which needs the network itself or changes
+    /// the set of workspaces.
     pub(crate) fn needs_turn(&self) -> bool {
         use org::Command::{Continue, Delete, Protect};
         matches!(self, Self::Member(command) if command.needs_network())
@@ -129,8 +130,8 @@ impl DataCommand {
         }
     }
 
-    /// Returns whether the command reads or sends shared state, and so syncs briefly before and after its work.
-    /// Answering never does.
+    /// Returns whether the command reads or sends shared state, and so syncs briefly before and
+    /// after its work. Answering never does.
     #[expect(clippy::wildcard_enum_match_arm, reason = "most commands read shared state")]
     pub(crate) fn syncs_automatically(&self) -> bool {
         match self {
@@ -158,7 +159,8 @@ impl DataCommand {
     /// Returns when the sync before the command searches for other devices.
     pub(crate) fn search(&self) -> Search {
         use review::Command::{End, Finish};
-        // Answers have to leave at once, the end of a review must not pass over any, and a switch may cut devices off.
+        // Answers have to leave at once, the end of a review must not pass over any, and a switch
+        // may cut devices off.
         if matches!(self, Self::Send(_) | Self::Review(End(_) | Finish(_)) | Self::Config(_)) {
             Search::Always
         } else {

@@ -156,7 +156,8 @@ pub(crate) fn explain(muster: &Command, args: &[OsString], err: &clap::Error) ->
     }
 }
 
-/// Names the command that `words` probably mean. `group` is empty, or the name of a group and a space.
+/// Names the command that `words` probably mean. `group` is empty, or the name of a group and a
+/// space.
 fn guess(muster: &Command, group: &str, words: &[&str]) -> Option<String> {
     let word = *words.first()?;
     let typed = format!("{group}{} ", words.join(" "));

@@ -1,10 +1,12 @@
 //! The command line, with one file for each command in `commands`.
 //!
-//! `main` parses the arguments. Most commands then run in a `CliSession`: the opened data directory, with the workspace
-//! and the review that the options name. Without a command, the window opens.
+//! `main` parses the arguments. Most commands then run in a `CliSession`: the opened data
+//! directory, with the workspace and the review that the options name. Without a command, the
+//! window opens.
 //!
-//! Exit codes: 0 done · 1 failed, one sentence on standard error, nothing changed · 2 not understood ·
-//! 3 a person has to decide first · 4 the change is saved, but a step that follows it failed.
+//! Exit codes: 0 done · 1 failed, one sentence on standard error, nothing changed · 2 not
+//! understood · 3 a person has to decide first · 4 the change is saved, but a step that follows it
+//! failed.
 
 mod arguments;
 mod commands;
@@ -38,8 +40,9 @@ use muster_system::{
 
 /// Assess the maturity of a security programme together, offline, without a server.
 ///
-/// Without a command the window opens; `muster FILE` opens an invitation, sync file, request or framework in it. Every command
-/// works alongside a running window on the same data folder. The window sees a new organisation at its next start.
+/// Without a command the window opens; `muster FILE` opens an invitation, sync file, request or
+/// framework in it. Every command works alongside a running window on the same data folder. The
+/// window sees a new organisation at its next start.
 #[derive(Debug, Parser)]
 #[command(name = "muster", version)]
 pub struct CliArgs {
@@ -77,7 +80,8 @@ fn parse_file(args: &[OsString]) -> Option<CliArgs> {
     Some(CliArgs { file: Some(file), ..args })
 }
 
-/// Parses the arguments. A group without a subcommand runs its `list`: `muster member` is `muster member list`.
+/// Parses the arguments. A group without a subcommand runs its `list`: `muster member` is
+/// `muster member list`.
 fn parse(args: &[OsString]) -> Result<CliArgs, clap::Error> {
     let try_parse =
         |args: &[OsString]| CliArgs::from_arg_matches(&build_command().try_get_matches_from(args)?);
@@ -202,8 +206,8 @@ async fn dispatch_command(
     Ok(())
 }
 
-/// Opens each of Muster's own files with the command for it, such as `join` for an invitation, and then imports the other
-/// files together. One that fails doesn't hold up the rest.
+/// Opens each of Muster's own files with the command for it, such as `join` for an invitation, and
+/// then imports the other files together. One that fails doesn't hold up the rest.
 async fn import_each(
     args: &commands::import::Args,
     globals: &GlobalOptions,
@@ -243,8 +247,8 @@ async fn import_each(
     result
 }
 
-/// Runs a command on the data directory. Also prints what the user has to know about the data: repairs, the removal of
-/// this device, and changes that turned out too late to count.
+/// Runs a command on the data directory. Also prints what the user has to know about the data:
+/// repairs, the removal of this device, and changes that turned out too late to count.
 async fn run_data_command(
     command: DataCommand,
     globals: &GlobalOptions,
@@ -263,7 +267,8 @@ async fn run_data_command(
     }
     let before = session.initial_state();
     let node_state = session.node().watch_state();
-    // The folders are written after an error too. Its message comes last, and decides the exit code.
+    // The folders are written after an error too. Its message comes last, and decides the exit
+    // code.
     let warned = session.close().await.iter().try_for_each(|it| out.note(it));
     let after = node_state.borrow().clone();
     let listed = after.unfinished.iter().try_for_each(|it| out.note(unfinished::step_notice(it)));
@@ -275,7 +280,8 @@ async fn run_data_command(
     result.and(warned).and(listed)
 }
 
-/// Syncs if `command` needs it, and prints news and warnings. Returns the repair notices that it printed.
+/// Syncs if `command` needs it, and prints news and warnings. Returns the repair notices that it
+/// printed.
 async fn prepare_session(
     command: &DataCommand,
     session: &CliSession,

@@ -1,7 +1,7 @@
 //! Output of the command line: results go to standard output, remarks and errors to standard error.
 //!
-//! **Invariant:** no text of another person can control the terminal. Everything printed for people passes
-//! [`mask_control`].
+//! **Invariant:** no text of another person can control the terminal. Everything printed for people
+//! passes [`mask_control`].
 
 pub(crate) mod delivery;
 pub(crate) mod failure;
@@ -26,7 +26,8 @@ use unicode_width::UnicodeWidthStr as _;
 
 use self::failure::Failure;
 
-/// Version of the `--json` output. It increases when a key changes its meaning, but not for new keys.
+/// Version of the `--json` output. It increases when a key changes its meaning, but not for new
+/// keys.
 pub(crate) const FORMAT: u32 = 1;
 
 /// Format of the results.
@@ -43,7 +44,8 @@ pub(crate) struct CliOutput {
     format: OutputFormat,
     results: Box<dyn Write>,
     notes: Box<dyn Write>,
-    /// Whether standard output is a terminal. Control characters are then masked in raw data as well.
+    /// Whether standard output is a terminal. Control characters are then masked in raw data as
+    /// well.
     to_terminal: bool,
     /// Whether the one JSON object of this run has been printed.
     has_json: bool,
@@ -79,12 +81,14 @@ impl CliOutput {
         self.format == OutputFormat::Json
     }
 
-    /// Returns whether a person can be asked: input and output are a terminal, and the output is text.
+    /// Returns whether a person can be asked: input and output are a terminal, and the output is
+    /// text.
     pub(crate) fn can_ask(&self) -> bool {
         self.to_terminal && !self.is_json() && io::stdin().is_terminal()
     }
 
-    /// Asks a question on the terminal, and returns the answer. The end of the input cancels the command.
+    /// Asks a question on the terminal, and returns the answer. The end of the input cancels the
+    /// command.
     pub(crate) fn ask(&mut self, question: impl Display) -> Result<String, Failure> {
         write!(self.results, "{} ", mask_control(&question.to_string()))?;
         self.results.flush()?;
@@ -157,8 +161,8 @@ impl CliOutput {
         Ok(())
     }
 
-    /// Prints the headline and the remedy of a failure, if it has any, to standard error. They are also the JSON object,
-    /// unless the command has printed its own.
+    /// Prints the headline and the remedy of a failure, if it has any, to standard error. They are
+    /// also the JSON object, unless the command has printed its own.
     pub(crate) fn print_failure(&mut self, failure: &Failure) -> Result<(), Failure> {
         if let Some(advice) = failure.advice() {
             self.note(format!("muster: {}", end_sentence(&advice.headline)))?;
@@ -186,7 +190,8 @@ fn versioned_text(mut value: Value) -> String {
     escape_control(&format!("{value:#}\n")).into_owned()
 }
 
-/// Returns whether `character` could control a terminal, or change the order in which it shows text.
+/// Returns whether `character` could control a terminal, or change the order in which it shows
+/// text.
 fn is_control(character: char) -> bool {
     let reorders = matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     (character.is_control() && character != '\n' && character != '\t') || reorders
@@ -238,7 +243,8 @@ pub(crate) fn cut_to_width(text: &str, columns: usize) -> &str {
 
 /// Returns a line for each row, with all cells of a column at the same position.
 fn align_columns(rows: &[Vec<String>]) -> Vec<String> {
-    // A line break or tab in a member's text would break the table. Cells are measured as they are printed: masked.
+    // A line break or tab in a member's text would break the table. Cells are measured as they are
+    // printed: masked.
     let one_line =
         |cell: &String| mask_control(&cell.replace(['\r', '\n', '\t'], " ")).into_owned();
     let rows: Vec<Vec<String>> =

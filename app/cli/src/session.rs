@@ -99,8 +99,8 @@ impl ReviewContext {
         &self.synced.workspace
     }
 
-    /// Returns the context for the answers of the guest that the options name, if they name one. `default_route` is
-    /// used if they name no route.
+    /// Returns the context for the answers of the guest that the options name, if they name one.
+    /// `default_route` is used if they name no route.
     pub(super) fn for_guest(
         self,
         guest: &ForGuest,
@@ -170,8 +170,8 @@ impl ReviewContext {
         is_sealed.then_some("This guest's answers are hidden: this device can't read them yet.")
     }
 
-    /// Returns those of `answered` that count although they aren't assigned to the respondent. In a review without
-    /// assignments there are none: every member may answer.
+    /// Returns those of `answered` that count although they aren't assigned to the respondent. In a
+    /// review without assignments there are none: every member may answer.
     pub(super) fn unassigned<'a>(&'a self, answered: &[&NodeId]) -> Vec<&'a Node> {
         let review = &self.review;
         let Some(me) = self.respondent() else { return Vec::new() };
@@ -184,7 +184,8 @@ impl ReviewContext {
         others
     }
 
-    /// Returns a remark with those of `answered` that the review leaves out; `None` if there are none.
+    /// Returns a remark with those of `answered` that the review leaves out; `None` if there are
+    /// none.
     pub(super) fn left_out_note(&self, answered: &[&NodeId]) -> Option<String> {
         let left_out = self.review.settings.left_out();
         let mut questions = self.framework.questions();
@@ -194,7 +195,8 @@ impl ReviewContext {
             .then(|| format!("Left out of this review, and so not scored: {}.", names.join(", ")))
     }
 
-    /// Says when an unassigned answer counts. Before admission, a device can't tell which questions the review asks.
+    /// Says when an unassigned answer counts. Before admission, a device can't tell which questions
+    /// the review asks.
     pub(super) fn counting_condition(&self) -> &'static str {
         if self.workspace().is_provisional {
             "only if the review asks the question"
@@ -203,7 +205,8 @@ impl ReviewContext {
         }
     }
 
-    /// Returns a remark with those of `answered` that aren't assigned to the respondent; `None` if all are.
+    /// Returns a remark with those of `answered` that aren't assigned to the respondent; `None` if
+    /// all are.
     pub(super) fn unassigned_note(&self, answered: &[&NodeId]) -> Option<String> {
         const MAX_LISTED: usize = 3;
         let questions = self.unassigned(answered);
@@ -308,7 +311,8 @@ impl CliSession {
         node_state.workspaces.values().filter_map(sentence).collect()
     }
 
-    /// Fails if a step of one of `kinds` is unfinished. A command calls this before it says that data is gone or protected.
+    /// Fails if a step of one of `kinds` is unfinished. A command calls this before it says that
+    /// data is gone or protected.
     pub(super) fn require_finished(
         &self,
         workspace: WorkspaceId,
@@ -351,7 +355,8 @@ impl CliSession {
         node::workspace_folder(&self.data_dir, workspace)
     }
 
-    /// Returns the folders with imported frameworks: one for all workspaces, one for the chosen workspace.
+    /// Returns the folders with imported frameworks: one for all workspaces, one for the chosen
+    /// workspace.
     pub(super) fn library_folders(&self) -> Vec<PathBuf> {
         let own = self.synced_workspace().ok().map(|it| self.folder_of(it.workspace.id));
         muster_core::setup::library::roots(&self.data_dir, own)
@@ -386,7 +391,8 @@ impl CliSession {
         find::workspace(&self.node_state(), self.workspace_name.as_deref())
     }
 
-    /// Returns the workspace called `name`. Without a name it is the same as [`Self::synced_workspace`].
+    /// Returns the workspace called `name`. Without a name it is the same as
+    /// [`Self::synced_workspace`].
     pub(super) fn find_workspace(
         &self,
         name: Option<&str>,
@@ -399,7 +405,8 @@ impl CliSession {
         self.review_name.as_deref()
     }
 
-    /// Returns the review that the arguments name, or the current one, with its workspace and framework.
+    /// Returns the review that the arguments name, or the current one, with its workspace and
+    /// framework.
     pub(super) fn context(&self) -> Result<ReviewContext, Failure> {
         let synced = self.synced_workspace()?;
         if synced.workspace.reviews.is_empty() {
@@ -409,8 +416,8 @@ impl CliSession {
         Self::context_of(synced, review)
     }
 
-    /// Like [`Self::context`], but if several assessments have a current review, returns the one opened last instead of
-    /// failing. For imports, whose files can name their own review.
+    /// Like [`Self::context`], but if several assessments have a current review, returns the one
+    /// opened last instead of failing. For imports, whose files can name their own review.
     pub(super) fn default_context(&self) -> Result<ReviewContext, Failure> {
         let synced = self.synced_workspace()?;
         let current = synced.workspace.current_reviews();
@@ -421,8 +428,8 @@ impl CliSession {
         }
     }
 
-    /// Returns the review for an irreversible step: the one that the arguments name, else the only one for which
-    /// `is_waiting` holds. If it holds for none, returns the default review.
+    /// Returns the review for an irreversible step: the one that the arguments name, else the only
+    /// one for which `is_waiting` holds. If it holds for none, returns the default review.
     pub(super) fn selected_review_preferring(
         &self,
         is_waiting: impl Fn(&Review) -> bool,
@@ -456,8 +463,8 @@ impl CliSession {
         &self.node
     }
 
-    /// Carries out an intent. Returns once its edits are on disk. Without `consent`, a caution changes nothing and asks
-    /// for a decision; with it, the caution is printed as a note.
+    /// Carries out an intent. Returns once its edits are on disk. Without `consent`, a caution
+    /// changes nothing and asks for a decision; with it, the caution is printed as a note.
     pub(super) async fn commit(
         &self,
         workspace: &Workspace,
@@ -484,8 +491,8 @@ impl CliSession {
         Ok(committed)
     }
 
-    /// Names the review or plan that an edit changes if there are several assessments or open reviews, so that the user
-    /// notices a mistake.
+    /// Names the review or plan that an edit changes if there are several assessments or open
+    /// reviews, so that the user notices a mistake.
     fn describe_ambiguous_object(&self, workspace: WorkspaceId, edit: &Edit) -> Option<String> {
         let node_state = self.node_state();
         let workspace = &node_state.workspaces.get(&workspace)?.workspace;
@@ -500,7 +507,8 @@ impl CliSession {
         has_several_assessments.then(|| format!("“{}”", assessment.title))
     }
 
-    /// Prints events to standard error if `--verbose` is set, and else the progress of a long sync. Never returns.
+    /// Prints events to standard error if `--verbose` is set, and else the progress of a long sync.
+    /// Never returns.
     pub(super) async fn print_progress(&self) -> Infallible {
         if self.verbose {
             return self.print_events(|line| line).await;
@@ -523,8 +531,8 @@ impl CliSession {
         }
     }
 
-    /// Prints events with their time to standard error, unless `--verbose` prints them already. Never
-    /// returns.
+    /// Prints events with their time to standard error, unless `--verbose` prints them already.
+    /// Never returns.
     pub(super) async fn print_dated_events(&self) -> Infallible {
         let add_date = |line: String| format!("{} {line}", local_time::format_minute(clock::now()));
         if self.verbose { std::future::pending().await } else { self.print_events(add_date).await }
@@ -556,7 +564,8 @@ pub(super) fn prepare(
     Ok(intent.prepare(&IntentContext { workspace, now, today: local_time::local_day(now) })?)
 }
 
-/// Asks for a decision about all `cautions` at once. With `consent` it prints them as notes instead.
+/// Asks for a decision about all `cautions` at once. With `consent` it prints them as notes
+/// instead.
 pub(super) fn confirm_cautions(
     workspace: &Workspace,
     cautions: &[Caution],
@@ -615,7 +624,8 @@ async fn load_workspaces(node: &NodeHandle, choice: WorkspaceChoice<'_>) -> Resu
     Ok(node.load_all().await?)
 }
 
-/// Unlocks the workspaces that the keychain or the given passphrase opens. Fails if the passphrase opens none.
+/// Unlocks the workspaces that the keychain or the given passphrase opens. Fails if the passphrase
+/// opens none.
 async fn unlock_workspaces(node: &NodeHandle, globals: &GlobalOptions) -> Result<(), Failure> {
     // Workspaces that stay locked are reported when a command needs one.
     keychain::open_locked(node).await;

@@ -1,4 +1,5 @@
-//! The shape of the command line: its tree, its help, and every command line that Muster or a document quotes.
+//! The shape of the command line: its tree, its help, and every command line that Muster or a
+//! document quotes.
 
 use std::{
     ffi::OsString,
@@ -37,7 +38,8 @@ fn read_texts(path: &Path) -> Vec<(PathBuf, String)> {
     }
 }
 
-/// Splits a line as a shell does, up to a comment, pipe or redirection. Only double quotes keep words together.
+/// Splits a line as a shell does, up to a comment, pipe or redirection. Only double quotes keep
+/// words together.
 fn words(line: &str) -> Vec<OsString> {
     let parts = line.split('"').zip([false, true].into_iter().cycle());
     let words =
@@ -111,7 +113,8 @@ fn every_example_in_the_help_parses() {
     }
 }
 
-/// Returns whether a quoted line names only commands and options that exist. It may have placeholders, or lack values.
+/// Returns whether a quoted line names only commands and options that exist. It may have
+/// placeholders, or lack values.
 fn is_current(muster: &Command, line: &str) -> bool {
     let mut command = muster;
     let words = words(line);

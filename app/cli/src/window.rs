@@ -1,4 +1,5 @@
-//! The window, as far as the command line needs it. The program supplies it, so the two don't depend on each other.
+//! The window, as far as the command line needs it. The program supplies it, so the two don't
+//! depend on each other.
 
 use std::path::{Path, PathBuf};
 
@@ -23,10 +24,12 @@ pub trait Window {
     /// Returns the language of the window on `data_dir`, which notifications share.
     fn locale(&self, data_dir: &Path) -> Locale;
 
-    /// Returns the keyboard shortcuts that work on every page, with their effects, for the manual page.
+    /// Returns the keyboard shortcuts that work on every page, with their effects, for the manual
+    /// page.
     fn shortcuts(&self) -> Vec<(String, &'static str)>;
 
-    /// Returns the common scripts, such as Thai, for which the window finds no font on this computer.
+    /// Returns the common scripts, such as Thai, for which the window finds no font on this
+    /// computer.
     fn missing_scripts(&self) -> Vec<&'static str>;
 }
 
@@ -55,7 +58,8 @@ pub(super) fn open_window(
     file: Option<&Path>,
 ) -> Result<(), Failure> {
     let node = globals.node_options(NetworkNeed::Network)?;
-    // A click on a notification gives ids. Names can't be looked up before the window has opened the data.
+    // A click on a notification gives ids. Names can't be looked up before the window has opened
+    // the data.
     let workspace = globals.workspace.as_deref().and_then(|it| it.parse().ok());
     let review = globals.review.as_deref().and_then(|it| it.parse().ok());
     let site = workspace.map(|it| (it, review));
@@ -70,7 +74,8 @@ pub(super) fn open_window(
     })
 }
 
-/// Returns the command that handles `file` on the command line, for the error message if there is no display.
+/// Returns the command that handles `file` on the command line, for the error message if there is
+/// no display.
 fn file_command(file: &Path) -> String {
     let path = quote_for_shell(file);
     if OpenedFile::recognise(file) == OpenedFile::Other {

@@ -1,10 +1,10 @@
 //! The brief: the one view of a result, with its findings, reasons, causes and exact figures.
 //!
-//! The window, the terminal, JSON and all reports are made from it. [`crate::result::page`] lays it out with the plan
-//! of a day.
+//! The window, the terminal, JSON and all reports are made from it. [`crate::result::page`] lays it
+//! out with the plan of a day.
 //!
-//! **Invariant:** it never says who answered what, and has no words of a respondent but those that a facilitator picked.
-//! Each of Muster's sentences about the result is a [`Statement`].
+//! **Invariant:** it never says who answered what, and has no words of a respondent but those that
+//! a facilitator picked. Each of Muster's sentences about the result is a [`Statement`].
 
 mod calculation;
 mod change;
@@ -74,7 +74,8 @@ pub(crate) use self::{
     scores::format_score, statement::join_counts, wording::describe_findings,
 };
 
-/// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
+/// A result in the order in which it is read. Texts and lists are empty where there is nothing to
+/// say.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct Brief {
     /// Review, scope and framework in a line.
@@ -86,7 +87,8 @@ pub struct Brief {
     pub headline: Statement,
     /// The change since last time, that of the tier first.
     pub change: Vec<Statement>,
-    /// The origin of imported ratings, the questions without a rating, and the number of judgements.
+    /// The origin of imported ratings, the questions without a rating, and the number of
+    /// judgements.
     pub coverage: Vec<Statement>,
     /// The kind of assessment and its extent, without a full stop.
     pub basis: Statement,
@@ -95,8 +97,8 @@ pub struct Brief {
     /// Set if the tier or the headline rests on them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reliance: Option<Statement>,
-    /// A reservation that the framework makes about its result, and the reason why the tier is lower than its score
-    /// suggests.
+    /// A reservation that the framework makes about its result, and the reason why the tier is
+    /// lower than its score suggests.
     pub note: String,
     /// The next tier, if the score would make a reader expect it.
     #[serde(skip)]
@@ -107,7 +109,8 @@ pub struct Brief {
     /// Names the important subjects that have no rating, if the top tier is reached without them.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub unrated_beside_top: String,
-    /// Both results, if this version calculates another tier or score than was signed; without the last full stop.
+    /// Both results, if this version calculates another tier or score than was signed; without the
+    /// last full stop.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub recalculation: String,
     /// The facilitator's own words.
@@ -195,14 +198,16 @@ impl BriefSource<'_> {
 }
 
 impl Brief {
-    /// Builds the brief for a deliverable. Once `review` is signed, it has the targets of that moment.
+    /// Builds the brief for a deliverable. Once `review` is signed, it has the targets of that
+    /// moment.
     ///
     /// Returns `None` if the review has no result on this device.
     pub fn new(workspace: &Workspace, review: &Review) -> Option<Self> {
         Self::current(workspace, &with_signed_targets(workspace, review))
     }
 
-    /// Builds the brief as a source of text that all members will read, such as the steps of the plan.
+    /// Builds the brief as a source of text that all members will read, such as the steps of the
+    /// plan.
     ///
     /// # Errors
     ///
@@ -289,7 +294,8 @@ impl Brief {
         sentences.join(" ").trim().to_owned()
     }
 
-    /// Counts the people who answered, if some didn't, and the lead's judgements. Empty if there is nothing to count.
+    /// Counts the people who answered, if some didn't, and the lead's judgements. Empty if there is
+    /// nothing to count.
     pub fn describe_grounds(&self) -> String {
         let mut people = String::new();
         if let Statement::Basis { people: Some(n), asked, .. } = self.basis
@@ -300,7 +306,8 @@ impl Brief {
         join_filled(&[&people, &self.count_judgements()], " ")
     }
 
-    /// Counts the lead's judgements, and names the dimensions whose scores rest on them; empty if there are none.
+    /// Counts the lead's judgements, and names the dimensions whose scores rest on them; empty if
+    /// there are none.
     pub fn count_judgements(&self) -> String {
         if self.judgements.is_empty() {
             return String::new();
@@ -348,7 +355,8 @@ fn missed_tier<'a>(now: ScoredReview<'a>, explanation: &Explanation) -> Option<&
     ladder::expected_tier(now).filter(|_| has_reason)
 }
 
-/// Returns the framework's reservation about its result, and why the tier is lower than its score suggests.
+/// Returns the framework's reservation about its result, and why the tier is lower than its score
+/// suggests.
 fn write_note(now: ScoredReview<'_>, explanation: &Explanation) -> String {
     let framework = now.framework;
     let reservation = framework.pack().headline.as_ref().map(|it| framework.localized(&it.note));

@@ -1,4 +1,5 @@
-//! Sentences about the cautions of a changeset. The window shows them in a dialog, and the command line as a question.
+//! Sentences about the cautions of a changeset. The window shows them in a dialog, and the command
+//! line as a question.
 
 mod members;
 
@@ -12,8 +13,8 @@ use crate::{
     text::{advice::Advice, i18n::tr, labels},
 };
 
-/// Describes a caution. The headline has no full stop. The remedy names the consequence or the alternative, in words
-/// that fit both front ends, and may be empty.
+/// Describes a caution. The headline has no full stop. The remedy names the consequence or the
+/// alternative, in words that fit both front ends, and may be empty.
 #[expect(clippy::too_many_lines, reason = "one arm for each caution")]
 pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
     let subject =

@@ -1,8 +1,8 @@
-//! Charts. Each has a function that computes its geometry as a [`ChartScene`], which the window, SVG files and screen
-//! readers share.
+//! Charts. Each has a function that computes its geometry as a [`ChartScene`], which the window,
+//! SVG files and screen readers share.
 //!
-//! **Invariant:** a chart takes plain numbers and texts, never types of the model. It names colours only by their
-//! purpose.
+//! **Invariant:** a chart takes plain numbers and texts, never types of the model. It names colours
+//! only by their purpose.
 
 pub mod colors;
 pub mod scene;

@@ -1,7 +1,8 @@
 //! The application layer, shared by the window, the command line and reports.
 //!
-//! [`setup`], [`people`], [`collect`], [`plan`], [`result`], [`discuss`] and [`import`] each hold the views, use cases and
-//! sentences of one part of the product, and [`brief`] is the one view of a result. The other modules serve all of them.
+//! [`setup`], [`people`], [`collect`], [`plan`], [`result`], [`discuss`] and [`import`] each hold
+//! the views, use cases and sentences of one part of the product, and [`brief`] is the one view of
+//! a result. The other modules serve all of them.
 //!
 //! **Invariant:** nothing here depends on a toolkit or on a parser of arguments.
 

@@ -59,7 +59,8 @@ pub fn offered_pages(workspace: &Workspace, review: Option<&Review>) -> &'static
     }
 }
 
-/// Returns whether the user takes part in `review` and has yet to send their answers. Those can count until it is finished.
+/// Returns whether the user takes part in `review` and has yet to send their answers. Those can
+/// count until it is finished.
 pub fn is_awaited(workspace: &Workspace, review: &Review) -> bool {
     UserPart::of(workspace) == UserPart::TakesPart
         && review.can_be_amended()
@@ -67,7 +68,8 @@ pub fn is_awaited(workspace: &Workspace, review: &Review) -> bool {
         && workspace.me.is_some_and(|me| workspace.awaited_members(review).contains(&me))
 }
 
-/// Returns the page on which the user can give a question of `review` its rating; `None` if there is none.
+/// Returns the page on which the user can give a question of `review` its rating; `None` if there
+/// is none.
 pub fn rating_page(workspace: &Workspace, review: &Review) -> Option<Screen> {
     let is_collecting = review.state == ReviewState::Open || workspace.is_alone();
     if is_collecting && workspace.may(Permission::Answer(review.id, None)).is_ok() {

@@ -1,5 +1,5 @@
-//! The user's next step for a site. It is the blue button of the window, the card on Home, the first page after a start
-//! and the terminal's “Next:”. Front ends only label it and carry it out.
+//! The user's next step for a site. It is the blue button of the window, the card on Home, the
+//! first page after a start and the terminal's “Next:”. Front ends only label it and carry it out.
 //!
 //! A facilitator's step is the first of these that applies:
 //!
@@ -11,8 +11,9 @@
 //! | Deciding | rate, discuss, finish, sign |
 //! | Afterwards | start the next review, give owners, tell everyone, ask for status, share |
 //!
-//! **Invariant:** the user may take the step, and it never passes answers that wait on this device. Following the steps ends
-//! at a signed result, a shared estimate or a wait. `tests/laws/steps.rs` holds that against random teams.
+//! **Invariant:** the user may take the step, and it never passes answers that wait on this device.
+//! Following the steps ends at a signed result, a shared estimate or a wait. `tests/laws/steps.rs`
+//! holds that against random teams.
 
 pub mod notification;
 mod words;
@@ -57,7 +58,8 @@ use crate::{
     text::{day::format_month, i18n::tr},
 };
 
-/// Days before the due date from which people are reminded, and days that they get after the last email.
+/// Days before the due date from which people are reminded, and days that they get after the last
+/// email.
 const NOTICE_DAYS: i64 = 3;
 
 /// The one thing that the user should do next.
@@ -68,7 +70,8 @@ pub enum NextStep {
         name: String,
         subject: WaitingSubject,
     },
-    /// Looks at a request to join, a device or late work. Only the user can know whether to accept it.
+    /// Looks at a request to join, a device or late work. Only the user can know whether to accept
+    /// it.
     Decide {
         name: String,
     },
@@ -100,7 +103,8 @@ pub enum NextStep {
         people: usize,
         until: Date,
     },
-    /// Others have to act: admit this device, end collecting, or sync. The day is the review's due date, while it lies ahead.
+    /// Others have to act: admit this device, end collecting, or sync. The day is the review's due
+    /// date, while it lies ahead.
     WaitForOthers(Option<Date>),
     /// With the number of people whose answers are given up on.
     EndCollecting {
@@ -135,8 +139,8 @@ pub struct Situation<'a> {
 }
 
 impl NextStep {
-    /// Returns the step for the site of `review`, or for a workspace without reviews. A review that was followed by
-    /// another only remains to be signed and shared.
+    /// Returns the step for the site of `review`, or for a workspace without reviews. A review that
+    /// was followed by another only remains to be signed and shared.
     pub fn find(situation: Situation<'_>, review: Option<&Review>) -> Self {
         let workspace = situation.synced.workspace.as_ref();
         let leads = UserPart::of(workspace) != UserPart::TakesPart;
@@ -194,7 +198,8 @@ impl NextStep {
             Self::ResolveConflicts => Screen::Conflicts,
             Self::Discuss(_) => Screen::Discuss,
             Self::AskStatus(_) => Screen::Plan,
-            // After a review, people look for the tier first. Result shows the findings too, and leads on to Plan.
+            // After a review, people look for the tier first. Result shows the findings too, and
+            // leads on to Plan.
             Self::Rate { .. }
             | Self::Finish
             | Self::Sign
@@ -232,8 +237,8 @@ pub fn first_page(situation: Situation<'_>, review: Option<&Review>) -> Screen {
     NextStep::find(situation, review).page(UserPart::of(&situation.synced.workspace))
 }
 
-/// Returns whether the window opens on Home although there is only one workspace. It does between reviews, if a date is
-/// due that the page of the next step wouldn't show.
+/// Returns whether the window opens on Home although there is only one workspace. It does between
+/// reviews, if a date is due that the page of the next step wouldn't show.
 pub fn starts_on_home(situation: Situation<'_>) -> bool {
     let workspace = situation.synced.workspace.as_ref();
     let review = workspace.current_review().map(AsRef::as_ref);
@@ -257,8 +262,8 @@ pub struct SiteStep {
 }
 
 impl SiteStep {
-    /// Returns the step of each site of a workspace. A site is left out once its result was shared, unless it has open
-    /// work to report on.
+    /// Returns the step of each site of a workspace. A site is left out once its result was shared,
+    /// unless it has open work to report on.
     pub fn all(situation: Situation<'_>) -> Vec<Self> {
         let workspace = situation.synced.workspace.as_ref();
         let today = local_time::local_day(situation.now);
@@ -332,7 +337,8 @@ impl Site<'_> {
         self.workspace.may(permission).is_ok()
     }
 
-    /// Returns whether the user has drafts. A member who was made an observer keeps theirs, but can't send them.
+    /// Returns whether the user has drafts. A member who was made an observer keeps theirs, but
+    /// can't send them.
     fn has_drafts_to_send(&self) -> bool {
         self.workspace.has_drafts(self.review) && self.may(Permission::Submit(self.review.id, None))
     }
@@ -356,8 +362,8 @@ impl Site<'_> {
         match self.review.state {
             ReviewState::Open => self.while_collecting(&roll),
             ReviewState::Revealed => {
-                // A new guest is asked, and so is one to whom Discuss may have passed a question. Once all is decided,
-                // those who were never written to are given up on.
+                // A new guest is asked, and so is one to whom Discuss may have passed a question.
+                // Once all is decided, those who were never written to are given up on.
                 let is_undecided = discussion::count_undecided(self.workspace, self.review) > 0;
                 let mut people = roll.participants();
                 people.retain(|person| {
@@ -376,7 +382,8 @@ impl Site<'_> {
         }
     }
 
-    /// Returns the step for what waits on this device. It comes first, because signing leaves waiting answers out for good.
+    /// Returns the step for what waits on this device. It comes first, because signing leaves
+    /// waiting answers out for good.
     fn find_waiting(&self) -> Option<NextStep> {
         let Self { workspace, review, .. } = *self;
         if let Some((name, subject)) = next_latecomer(workspace, review) {
@@ -429,7 +436,8 @@ impl Site<'_> {
         self.remind_or_wait(&awaited).unwrap_or(NextStep::EndCollecting { missing: awaited.len() })
     }
 
-    /// Returns the way to the user's open questions. If one of them alone keeps the tier open, it leads there.
+    /// Returns the way to the user's open questions. If one of them alone keeps the tier open, it
+    /// leads there.
     fn find_own_question(&self) -> NextStep {
         let Self { workspace, review, framework, .. } = *self;
         let is_own = |question: &NodeId| {
@@ -447,8 +455,8 @@ impl Site<'_> {
         }
     }
 
-    /// Returns the step that rates one of the `missing` questions. While answers can still arrive, only an essential that
-    /// alone keeps the tier open is one.
+    /// Returns the step that rates one of the `missing` questions. While answers can still arrive,
+    /// only an essential that alone keeps the tier open is one.
     fn find_rating(&self, missing: &[UnratedQuestion]) -> Option<NextStep> {
         let deciding = missing.iter().find(|it| it.decides_tier);
         let unrated =
@@ -461,7 +469,8 @@ impl Site<'_> {
         })
     }
 
-    /// Returns whether the review was started for a team that isn't there yet. Its due date tells that.
+    /// Returns whether the review was started for a team that isn't there yet. Its due date tells
+    /// that.
     fn lacks_people(&self, people: &[Participant]) -> bool {
         let Self { workspace, review, .. } = *self;
         // A later review gets its due date by default, also for a person who always works alone.
@@ -544,7 +553,8 @@ impl Site<'_> {
 
     fn while_deciding(&self) -> NextStep {
         let Self { workspace, review, .. } = *self;
-        // Without all answers that count, this device would decide on another result than the team's.
+        // Without all answers that count, this device would decide on another result than the
+        // team's.
         if workspace.reading(review).is_err() {
             return NextStep::WaitForOthers(None);
         }
@@ -553,7 +563,8 @@ impl Site<'_> {
             ReviewState::Revealed => discussion::count_undecided(workspace, review),
             ReviewState::Open | ReviewState::Closed => 0,
         };
-        // Discuss begins with what is unrated, so a single question is named only if it decides the tier, or was passed over.
+        // Discuss begins with what is unrated, so a single question is named only if it decides the
+        // tier, or was passed over.
         let decides_tier = missing.iter().flatten().any(|it| it.decides_tier);
         if undecided > 0 && !decides_tier {
             return NextStep::Discuss(undecided);
@@ -562,8 +573,8 @@ impl Site<'_> {
             return step;
         }
         if missing.is_some() {
-            // A signature would state nothing. Either a person alone has said “Don't know” too often, or every question
-            // is rated and the framework wants more respondents.
+            // A signature would state nothing. Either a person alone has said “Don't know” too
+            // often, or every question is rated and the framework wants more respondents.
             return NextStep::AddPeople;
         }
         if self.may(Permission::CloseReview(review.id)) {
@@ -589,7 +600,8 @@ impl Site<'_> {
         let work = telling::open_work(workspace, &plan);
         let is_orphaned = work.iter().any(|it| self.has_owner_left(it));
         let has_people_to_tell = self.has_people_to_tell(&work);
-        // A user who has shared the result without owners doesn't want any. But an email would leave the suggested ones out.
+        // A user who has shared the result without owners doesn't want any. But an email would
+        // leave the suggested ones out.
         let wants_owners = !self.is_shared() || has_people_to_tell;
         if (is_orphaned || wants_owners && self.lacks_owners(&plan))
             && self.may(Permission::ChangePlan)
@@ -609,7 +621,8 @@ impl Site<'_> {
         self.situation.synced.sync.handouts.shared_reviews.contains(&self.review.id)
     }
 
-    /// Returns whether a team's open findings need owners: none has one, or Muster can suggest one that is missing.
+    /// Returns whether a team's open findings need owners: none has one, or Muster can suggest one
+    /// that is missing.
     fn lacks_owners(&self, plan: &PlanView) -> bool {
         if self.workspace.is_alone() {
             return false;
@@ -628,7 +641,8 @@ impl Site<'_> {
             let is_owner = work.iter().any(|it| it.is_assigned_to(Some(member)));
             let was_interviewed = self.workspace.is_guest(member)
                 && guest_route(synced, self.review, member) == AnswerRoute::Interview;
-            // Mere thanks can be left out by sharing, and aren't owed to people who never got an email.
+            // Mere thanks can be left out by sharing, and aren't owed to people who never got an
+            // email.
             is_owner || !(self.is_shared() || was_interviewed)
         };
         self.may(Permission::ImportReplies) && untold.into_iter().any(is_due)
@@ -639,8 +653,9 @@ impl Site<'_> {
         self.workspace.members.get(owner).is_none_or(|it| it.removed.is_some())
     }
 
-    /// Returns whether another person has missed the date of `action`, and wasn't asked about it since. A request for
-    /// answers and the email with the result both name overdue actions, so they count as asking.
+    /// Returns whether another person has missed the date of `action`, and wasn't asked about it
+    /// since. A request for answers and the email with the result both name overdue actions, so
+    /// they count as asking.
     fn needs_status(&self, action: &Action) -> bool {
         let Some(owner) = &action.owner else { return false };
         let written = match owner {

@@ -1,7 +1,8 @@
-//! The plan on a given day: findings with their actions, totals and routines. Plan, Result, Home, the terminal and
-//! all reports show this one view.
+//! The plan on a given day: findings with their actions, totals and routines. Plan, Result, Home,
+//! the terminal and all reports show this one view.
 //!
-//! **Invariant:** each action is listed once, and no finding comes from answers that are still secret.
+//! **Invariant:** each action is listed once, and no finding comes from answers that are still
+//! secret.
 
 pub mod action_title;
 pub mod add_action;
@@ -52,7 +53,8 @@ use crate::{
 /// Number of days before its date from which a routine counts as due.
 const ROUTINE_NOTICE_DAYS: i64 = 14;
 
-/// The plan on one day. It covers all that is open, or was finished since the review before the one shown.
+/// The plan on one day. It covers all that is open, or was finished since the review before the one
+/// shown.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlanView {
     pub day: Date,
@@ -188,7 +190,8 @@ pub struct ActionCounts {
 }
 
 impl PlanView {
-    /// Builds the plan of `today`, beside the rating of `review`. While that is secret or unanswered, the previous one is shown.
+    /// Builds the plan of `today`, beside the rating of `review`. While that is secret or
+    /// unanswered, the previous one is shown.
     pub fn new(workspace: &Workspace, review: &Review, today: Date) -> Self {
         let list = workspace.findings(review);
         let rated = workspace.rated_review(review);
@@ -225,7 +228,8 @@ impl PlanView {
         }
     }
 
-    /// Returns the actions that it covers, those of the most important finding first. Suggestions aren't among them.
+    /// Returns the actions that it covers, those of the most important finding first. Suggestions
+    /// aren't among them.
     pub fn actions(&self) -> impl Iterator<Item = &PlanAction> + Clone {
         self.findings.iter().flat_map(|it| &it.actions).chain(&self.other_actions)
     }
@@ -246,8 +250,8 @@ impl PlanView {
         self.findings.iter().filter(move |it| it.finding.state == state)
     }
 
-    /// Returns the open finding that a new one with `entries` would repeat. A subject is listed only once in the framework's
-    /// words, and a person's words take the place of those.
+    /// Returns the open finding that a new one with `entries` would repeat. A subject is listed
+    /// only once in the framework's words, and a person's words take the place of those.
     pub fn finding_replaced_by(&self, entries: &[FindingEntry]) -> Option<&PlanFinding> {
         let is_titled = entries.iter().any(|it| matches!(it, FindingEntry::Title(_)));
         self.findings_in(FindingState::Open).find(|row| {
@@ -314,7 +318,8 @@ impl PlanView {
         PlanTotal::new(self.findings.iter().flat_map(PlanFinding::work).chain(&self.other_actions))
     }
 
-    /// Returns the intent that sets `entries` of the action `id`. A suggestion becomes an action with that.
+    /// Returns the intent that sets `entries` of the action `id`. A suggestion becomes an action
+    /// with that.
     pub fn change_action(&self, id: ActionId, mut entries: Vec<ActionEntry>) -> ChangeActions {
         if let Some(row) = self
             .findings
@@ -408,7 +413,8 @@ impl PlanAction {
         matches!(self.progress, Progress::Overdue(_))
     }
 
-    /// Describes the progress in a few words. The day of a tick isn't that of the work, so it is left out.
+    /// Describes the progress in a few words. The day of a tick isn't that of the work, so it is
+    /// left out.
     pub fn describe_state(&self) -> String {
         match self.progress {
             Progress::Done => tr!("plan-stand-done").to_owned(),
@@ -428,7 +434,8 @@ impl PlanAction {
         }
     }
 
-    /// Says by how long it has missed its first date, and whether it is overdue; empty if it is on time or closed.
+    /// Says by how long it has missed its first date, and whether it is overdue; empty if it is on
+    /// time or closed.
     pub fn describe_delay(&self, today: Date) -> String {
         let first =
             self.first_due.filter(|first| self.is_open() && self.due.is_none_or(|it| it > *first));

@@ -1,4 +1,5 @@
-//! Setting up an organisation and keeping it safe: frameworks, new reviews, folders, the network and recovery.
+//! Setting up an organisation and keeping it safe: frameworks, new reviews, folders, the network
+//! and recovery.
 
 pub mod add_folder;
 pub mod continue_workspace;

@@ -1,4 +1,5 @@
-//! Text that every part of the product needs: translations, labels, and the sentences for refusals and errors.
+//! Text that every part of the product needs: translations, labels, and the sentences for refusals
+//! and errors.
 //!
 //! **Invariant:** it uses no other module of this package.
 

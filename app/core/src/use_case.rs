@@ -1,14 +1,17 @@
-//! Whole use cases: the doubts before, the work, and the outcome. The window and the command line only collect the input.
+//! Whole use cases: the doubts before, the work, and the outcome. The window and the command line
+//! only collect the input.
 //!
 //! Both front ends take the same steps, and stop at the first error:
 //!
 //! 1. [`UseCase::preview`] refuses, or returns the doubts to show and the edits to write.
 //! 2. [`UseCase::run`] does the work that isn't an edit, such as writing files.
-//! 3. The front end commits the edits in one transaction, like those of any intent. So the window can undo them.
-//! 4. [`UseCase::outcome`] returns the one value behind the window's message, the terminal's text and the JSON.
+//! 3. The front end commits the edits in one transaction, like those of any intent. So the window
+//!    can undo them.
+//! 4. [`UseCase::outcome`] returns the one value behind the window's message, the terminal's text
+//!    and the JSON.
 //!
-//! A use case without the second step implements [`EditCase`]. Those that make reports or mails are in `muster-report`
-//! and `muster-intake`.
+//! A use case without the second step implements [`EditCase`]. Those that make reports or mails are
+//! in `muster-report` and `muster-intake`.
 
 use std::{
     fmt::Debug,
@@ -50,7 +53,8 @@ pub trait UseCase: Debug + Send + Sync + 'static {
     /// Whether it stores something in the data directory, so that a read-only one refuses it.
     const IS_CHANGE: bool = true;
 
-    /// Returns the doubts and the edits. It changes nothing and is cheap, so the window can call it in every frame.
+    /// Returns the doubts and the edits. It changes nothing and is cheap, so the window can call it
+    /// in every frame.
     fn preview(&self, _context: CaseContext<'_>) -> Result<Preview, CaseError> {
         Ok(Preview::default())
     }
@@ -58,12 +62,14 @@ pub trait UseCase: Debug + Send + Sync + 'static {
     /// Does the work that comes before the edits. It may block its thread.
     fn run(&self, node: &NodeHandle) -> impl Future<Output = Result<Self::Done, CaseError>>;
 
-    /// Returns the result of [`Self::run`] if that has nothing to do. The edits are then written at once.
+    /// Returns the result of [`Self::run`] if that has nothing to do. The edits are then written at
+    /// once.
     fn without_work(&self) -> Option<Self::Done> {
         None
     }
 
-    /// Describes what has happened. `context` is the state afterwards, and `saved` the envelopes with the edits.
+    /// Describes what has happened. `context` is the state afterwards, and `saved` the envelopes
+    /// with the edits.
     fn outcome(
         &self,
         context: CaseContext<'_>,
@@ -230,7 +236,8 @@ impl<F> Outcome<F> {
     }
 }
 
-/// Reason why a use case was refused or has failed. Each front end adds remedies that name its own controls.
+/// Reason why a use case was refused or has failed. Each front end adds remedies that name its own
+/// controls.
 #[derive(Debug)]
 pub enum CaseError {
     /// A refusal, or an error of the node.

@@ -1,6 +1,7 @@
 //! Keeps the colleagues' devices online while the demo's window is open.
 //!
-//! Each runs as a node in this process. While its own window is open, which is another process, that one runs it.
+//! Each runs as a node in this process. While its own window is open, which is another process,
+//! that one runs it.
 
 use std::{
     collections::BTreeMap,
@@ -30,7 +31,8 @@ pub enum DemoWindow {
     Colleague,
 }
 
-/// A request for a window. It is called with the outcome, once the window has closed or has failed to open.
+/// A request for a window. It is called with the outcome, once the window has closed or has failed
+/// to open.
 type WindowRequest = Box<dyn FnOnce(io::Result<()>) + Send>;
 
 /// The running devices of the colleagues.

@@ -10,7 +10,8 @@ use super::{
     team::Team,
 };
 
-/// Numbers of levels by which a person's answers were lower in the first review than today, as a repeating pattern.
+/// Numbers of levels by which a person's answers were lower in the first review than today, as a
+/// repeating pattern.
 pub(super) const FIRST: [u8; 5] = [1, 1, 0, 1, 2];
 /// The same for the second review.
 pub(super) const SECOND: [u8; 6] = [0, 0, 0, 0, 1, 0];
@@ -38,7 +39,8 @@ pub(super) async fn finish(team: Team) -> Result<(), DemoError> {
     team.stop().await
 }
 
-/// Returns `answer` without its note, and `by` levels lower. Answers that don't rate anything are left out.
+/// Returns `answer` without its note, and `by` levels lower. Answers that don't rate anything are
+/// left out.
 fn lower_answer(answer: &DemoAnswer, by: u8) -> Option<DemoAnswer> {
     let statement = match answer.statement {
         DemoStatement::Level(_) if FIXED_SINCE.contains(&answer.question) => {

@@ -1,6 +1,8 @@
-//! The example workspace: four people of a fictional company hold three reviews on four devices, and follow up their plan.
+//! The example workspace: four people of a fictional company hold three reviews on four devices,
+//! and follow up their plan.
 //!
-//! Each device is a real node with its own data directory and keys. They connect on this computer only.
+//! Each device is a real node with its own data directory and keys. They connect on this computer
+//! only.
 
 mod answers;
 mod colleagues;
@@ -99,8 +101,8 @@ pub async fn play_example(
 /// Runs the example, and leaves the facilitator's workspace in `data_dir`, for the window.
 /// Reports each step, and returns the workspace's id.
 ///
-/// All devices run in a temporary folder, which is removed at the end. A running node finds the new workspace with
-/// `Refresh`.
+/// All devices run in a temporary folder, which is removed at the end. A running node finds the new
+/// workspace with `Refresh`.
 pub async fn create_example_workspace(
     data_dir: &Path,
     report_step: &mut dyn FnMut(&str),

@@ -1,6 +1,8 @@
-//! The story: two earlier reviews, then one in which the team answers offline, syncs and arrives at one result.
+//! The story: two earlier reviews, then one in which the team answers offline, syncs and arrives at
+//! one result.
 //!
-//! The last review stays in discussion, so that the user can decide the open questions and finish it.
+//! The last review stays in discussion, so that the user can decide the open questions and finish
+//! it.
 
 use std::path::{Path, PathBuf};
 
@@ -127,7 +129,8 @@ async fn answer_offline(
     Ok(())
 }
 
-/// Connects two devices at a time while the others are off, in a chain that ends at the facilitator.
+/// Connects two devices at a time while the others are off, in a chain that ends at the
+/// facilitator.
 async fn pass_answers_on(
     dir: &Path,
     workspace: WorkspaceId,

@@ -1,4 +1,5 @@
-//! Runs the example on a thread of its own. The story sets that thread's clock back, which no other node must notice.
+//! Runs the example on a thread of its own. The story sets that thread's clock back, which no other
+//! node must notice.
 
 use std::{path::Path, thread};
 

@@ -78,8 +78,8 @@ impl Team {
 
     /// Syncs until all devices have the same changes.
     ///
-    /// `muster sync` knows only its own device, and has to wait until the connection falls silent. Here the state of both
-    /// ends is at hand.
+    /// `muster sync` knows only its own device, and has to wait until the connection falls silent.
+    /// Here the state of both ends is at hand.
     pub(super) async fn sync(&self) -> Result<(), DemoError> {
         for colleague in &self.colleagues {
             colleague.dial(&self.facilitator, self.workspace).await?;

@@ -1,4 +1,5 @@
-//! The use case that writes to respondents: requests, reminders and thanks, as outgoing mails or sheets.
+//! The use case that writes to respondents: requests, reminders and thanks, as outgoing mails or
+//! sheets.
 
 pub mod answers;
 pub mod outbox;
@@ -110,7 +111,8 @@ pub fn check_result_is_final(review: &Review) -> Result<(), Advice> {
     Err(Advice::new(tr!("ask-result-early"), tr!("ask-result-early-remedy")))
 }
 
-/// Returns a sentence that names the owners who don't get the email with the result, if there are any.
+/// Returns a sentence that names the owners who don't get the email with the result, if there are
+/// any.
 pub fn describe_owners_outside(
     workspace: &Workspace,
     review: &Review,
@@ -363,14 +365,16 @@ impl AskTarget {
     }
 }
 
-/// Saves `files` in `folder`. If one of them may not be replaced, none is written: it could be a returned sheet.
+/// Saves `files` in `folder`. If one of them may not be replaced, none is written: it could be a
+/// returned sheet.
 fn save_all(
     folder: &Path,
     files: &[OutgoingFile],
     overwrite: Overwrite,
 ) -> Result<Vec<PathBuf>, CaseError> {
     let overwrite_of = |file: &OutgoingFile| {
-        // Every request has the review's calendar entry, so an earlier one to other people has left it here.
+        // Every request has the review's calendar entry, so an earlier one to other people has left
+        // it here.
         if outbox::is_calendar_entry(&folder.join(&file.name)) { true.into() } else { overwrite }
     };
     let kept = files.iter().filter(|it| overwrite_of(it) == Overwrite::Never);

@@ -1,7 +1,8 @@
-//! The questions of a review as a file from which the company's form tool makes one form for all guests.
+//! The questions of a review as a file from which the company's form tool makes one form for all
+//! guests.
 //!
-//! A form has one section for each set of questions, and repeats those that sections share. Each title begins with the
-//! question's reference, by which the import finds it in the form's export.
+//! A form has one section for each set of questions, and repeats those that sections share. Each
+//! title begins with the question's reference, by which the import finds it in the form's export.
 
 mod google;
 mod limesurvey;
@@ -55,7 +56,8 @@ pub fn file_name(tool: FormTool) -> String {
     format!("{}.{}", tool_name(tool), extensions(tool)[0])
 }
 
-/// Returns the extensions that the file may have, the usual one first. Every computer can open a script that is a `.txt`.
+/// Returns the extensions that the file may have, the usual one first. Every computer can open a
+/// script that is a `.txt`.
 fn extensions(tool: FormTool) -> [&'static str; 2] {
     match tool {
         FormTool::Microsoft => ["docx"; 2],

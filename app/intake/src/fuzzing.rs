@@ -1,5 +1,5 @@
-//! Entry points for the fuzz targets in `tests/fuzz`. Each reads bytes in one format as a reply to the first shipped
-//! framework, and returns the number of answers.
+//! Entry points for the fuzz targets in `tests/fuzz`. Each reads bytes in one format as a reply to
+//! the first shipped framework, and returns the number of answers.
 
 use std::sync::LazyLock;
 

@@ -1,7 +1,9 @@
-//! Mails as programs save them: `.eml` files, Outlook’s `.msg` files and mailboxes with several mails.
+//! Mails as programs save them: `.eml` files, Outlook’s `.msg` files and mailboxes with several
+//! mails.
 //!
-//! The MIME library has no limits on the number of parts and headers, and decodes a long header in quadratic time. So
-//! this module splits a mail into its parts, and gives the library one checked part at a time.
+//! The MIME library has no limits on the number of parts and headers, and decodes a long header in
+//! quadratic time. So this module splits a mail into its parts, and gives the library one checked
+//! part at a time.
 //!
 //! Sources: RFC 5322 (messages), RFC 4155 (mailboxes), and RFC 2046, section 5.1 (parts),
 //! <https://www.rfc-editor.org/rfc/rfc2046>.
@@ -52,13 +54,16 @@ pub(crate) struct ReceivedMail {
     pub sender: String,
     /// Address of the sender; empty if unknown.
     pub address: String,
-    /// Whether a mail server noted in the header that the mail failed the DMARC check of the sender's domain.
+    /// Whether a mail server noted in the header that the mail failed the DMARC check of the
+    /// sender's domain.
     pub has_failed_dmarc: bool,
-    /// Whether the header names more than one sender. Mail programs and servers may each pick another one.
+    /// Whether the header names more than one sender. Mail programs and servers may each pick
+    /// another one.
     pub has_several_senders: bool,
     /// Reason why the mail as a whole has no answers to read.
     pub unread: Option<UnreadReason>,
-    /// Whether it has a header by which Exchange marks absence notices, but also the mails that a rule passes on.
+    /// Whether it has a header by which Exchange marks absence notices, but also the mails that a
+    /// rule passes on.
     pub may_be_automatic: bool,
     pub subject: String,
     /// Time of sending, in milliseconds since 1970.
@@ -88,7 +93,8 @@ pub(crate) fn is_mail(bytes: &[u8]) -> bool {
         >= 2
 }
 
-/// Reads a mail. One that is cut off or has a damaged part is refused, because it could lack answers.
+/// Reads a mail. One that is cut off or has a damaged part is refused, because it could lack
+/// answers.
 pub(crate) fn read(bytes: &[u8]) -> Result<ReceivedMail, MailError> {
     read_nested(bytes, 0, &mut 0)
 }
@@ -152,7 +158,8 @@ impl PartText {
         self.has_html |= next.has_html;
     }
 
-    /// Adds another version of this part. Mail programs show the last one with HTML, or else the last one with text.
+    /// Adds another version of this part. Mail programs show the last one with HTML, or else the
+    /// last one with text.
     pub(crate) fn add_alternative(&mut self, mut next: Self) {
         if next.has_html || (!self.has_html && !next.shown.trim().is_empty()) {
             std::mem::swap(self, &mut next);
@@ -238,7 +245,8 @@ impl PartReader<'_> {
             }
             "text/html" if !is_attached => {
                 let text = PartText::from_html(&part.get_body().map_err(damaged)?)?;
-                // Quotation marks can make the text much longer than its HTML, so a long text counts as several parts.
+                // Quotation marks can make the text much longer than its HTML, so a long text
+                // counts as several parts.
                 *self.parts += text.length() / TEXT_PER_PART;
                 return Ok(text);
             }
@@ -356,12 +364,13 @@ fn join_flowed(text: &str) -> String {
     joined
 }
 
-/// Returns whether any header with results of checks (RFC 8601) reports a DMARC failure. The sender can add such headers
-/// too, so a reported success proves nothing.
+/// Returns whether any header with results of checks (RFC 8601) reports a DMARC failure. The sender
+/// can add such headers too, so a reported success proves nothing.
 fn has_failed_dmarc(headers: &[MailHeader<'_>]) -> bool {
     headers.get_all_headers("Authentication-Results").iter().any(|header| {
         let results = String::from_utf8_lossy(header.get_value_raw());
-        // A stray bracket must not turn a failure into a comment, so the whole header is searched too.
+        // A stray bracket must not turn a failure into a comment, so the whole header is searched
+        // too.
         [without_comments(&results).as_str(), &results].iter().any(|text| {
             let compact = text.split_whitespace().collect::<String>().to_lowercase();
             compact.contains("dmarc=fail") || compact.contains("dmarc/1=fail")
@@ -382,7 +391,8 @@ fn has_several_senders(headers: &[MailHeader<'_>]) -> bool {
     addresses.len() > 1
 }
 
-/// Returns the value of a header without its comments in brackets and its quoted strings (RFC 5322).
+/// Returns the value of a header without its comments in brackets and its quoted strings (RFC
+/// 5322).
 fn without_comments(value: &str) -> String {
     let mut plain = String::new();
     let mut depth = 0_usize;

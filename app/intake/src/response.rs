@@ -1,7 +1,8 @@
 //! Answers that come back as a mail or a sheet.
 //!
-//! `reader` turns each file into a [`ReceivedResponse`], `sender` decides whose it is, `preview` compares it with the
-//! recorded answers, and `record` writes them all in one changeset. Unclear lines are kept `waiting`.
+//! `reader` turns each file into a [`ReceivedResponse`], `sender` decides whose it is, `preview`
+//! compares it with the recorded answers, and `record` writes them all in one changeset. Unclear
+//! lines are kept `waiting`.
 
 mod budget;
 pub mod describe;
@@ -48,12 +49,14 @@ pub struct ReceivedResponse {
     pub address: String,
     /// Review that the answers are for.
     pub review: ReviewId,
-    /// Whether the file names the review or the user chose it. Otherwise `review` is only a default.
+    /// Whether the file names the review or the user chose it. Otherwise `review` is only a
+    /// default.
     pub is_review_named: bool,
     pub route: AnswerRoute,
     /// Day on which the answers were sent.
     pub on: Date,
-    /// Time of sending, which orders several responses of one person. If the file states none, its modification time.
+    /// Time of sending, which orders several responses of one person. If the file states none, its
+    /// modification time.
     pub at: Timestamp,
     /// Whether the file names the time of sending or saving.
     pub is_dated: bool,
@@ -85,7 +88,8 @@ pub struct ResponseContext {
     pub remarks: Vec<String>,
     /// Number of remarks above the first answer.
     pub remarks_above: usize,
-    /// The sender's lines that contain the name or the whole title of a question. They may report a change.
+    /// The sender's lines that contain the name or the whole title of a question. They may report a
+    /// change.
     pub mentions: BTreeMap<NodeId, String>,
     /// The whole text of a mail.
     pub text: String,
@@ -100,12 +104,14 @@ impl ReceivedResponse {
         self.is_foreign = false;
     }
 
-    /// Returns whether the user may take the response as their own answers: it is a sheet without anyone's code.
+    /// Returns whether the user may take the response as their own answers: it is a sheet without
+    /// anyone's code.
     pub fn can_be_own(&self) -> bool {
         self.route == AnswerRoute::Sheet && matches!(self.doubt, Some(SenderDoubt::NoCode { .. }))
     }
 
-    /// Returns whether the response contains words about any question. Answers that are kept from last time count.
+    /// Returns whether the response contains words about any question. Answers that are kept from
+    /// last time count.
     pub fn has_answers(&self) -> bool {
         !self.answers.is_empty() || self.context.keeps_rest
     }
@@ -116,8 +122,8 @@ impl ReceivedResponse {
         self.context.notices.clear();
     }
 
-    /// Returns whether the response is a person's own reply to this review, so that its silence on a question can mean
-    /// “no change”.
+    /// Returns whether the response is a person's own reply to this review, so that its silence on
+    /// a question can mean “no change”.
     fn can_keep_rest(&self) -> bool {
         let context = &self.context;
         let is_unread = |it: &UnreadLine| {

@@ -21,7 +21,8 @@ fn is_owned_by(action: &Action, owner: &ActionAssignee) -> bool {
     }
 }
 
-/// Returns the assessment that has the plan of `review` now. A plan moves on with a new edition of its framework.
+/// Returns the assessment that has the plan of `review` now. A plan moves on with a new edition of
+/// its framework.
 fn planning_assessment(workspace: &Workspace, review: ReviewId) -> Option<AssessmentId> {
     let assessment = workspace.assessments.get(&workspace.reviews.get(&review)?.assessment)?;
     Some(workspace.latest_in_series(assessment).id)

@@ -1,7 +1,8 @@
 //! Starts `muster` without a console, for the shortcuts and file types of Windows.
 //!
-//! `muster.exe` has to be a console program, or shells wouldn't wait for its commands. Windows gives such a program a
-//! console window when it is double-clicked, and closing that window kills it.
+//! `muster.exe` has to be a console program, or shells wouldn't wait for its commands. Windows
+//! gives such a program a console window when it is double-clicked, and closing that window kills
+//! it.
 
 #![windows_subsystem = "windows"]
 
@@ -43,7 +44,8 @@ fn start_muster(errors: Stdio) -> io::Result<Child> {
     command.args(env::args_os().skip(1)).stdin(Stdio::null()).stdout(Stdio::null());
     #[cfg(windows)]
     {
-        /// Gives the process a console without a window. The programs that it starts share that console.
+        /// Gives the process a console without a window. The programs that it starts share that
+        /// console.
         const CREATE_NO_WINDOW: u32 = 0x0800_0000;
         std::os::windows::process::CommandExt::creation_flags(&mut command, CREATE_NO_WINDOW);
     }

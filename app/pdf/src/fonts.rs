@@ -46,7 +46,8 @@ pub(crate) fn find_glyphs(mut characters: BTreeSet<char>, source: FontSource) ->
     characters
 }
 
-/// Returns a small set of `installed` fonts that covers the characters in `missing`, as far as any font has them.
+/// Returns a small set of `installed` fonts that covers the characters in `missing`, as far as any
+/// font has them.
 fn covering_fonts(mut missing: BTreeSet<char>, installed: &Database) -> Vec<Font> {
     let mut faces: Vec<&FaceInfo> = installed.faces().collect();
     // Plain text fonts first. Sorting by name gives the same choice each time.

@@ -1,4 +1,5 @@
-//! The typesetter: a child process of Muster that answers one request. [`muster_pdf_call`] describes how.
+//! The typesetter: a child process of Muster that answers one request. [`muster_pdf_call`]
+//! describes how.
 
 mod fonts;
 mod typeset;

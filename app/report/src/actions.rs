@@ -1,4 +1,5 @@
-//! The plan of action as a file: CSV, workbook or calendar. Each action has what an issue tracker needs.
+//! The plan of action as a file: CSV, workbook or calendar. Each action has what an issue tracker
+//! needs.
 //!
 //! **Invariant:** the same plan gives the same bytes on the same day.
 
@@ -103,8 +104,8 @@ pub(crate) fn list_exported_actions(
     source.current_actions(view.day).into_iter().map(describe).collect()
 }
 
-/// Makes the file, with the owners' addresses from `book`. Actions are overdue relative to `today`. The file is in
-/// English, whatever the window's language is.
+/// Makes the file, with the owners' addresses from `book`. Actions are overdue relative to `today`.
+/// The file is in English, whatever the window's language is.
 pub fn make_plan_file(
     source: ReportSource<'_>,
     book: Option<&RequestBook>,
@@ -140,7 +141,8 @@ fn write_file(
     Ok(FinishedPlan { bytes, actions: actions.len(), suggestions })
 }
 
-/// Columns of a sheet of actions. The first ones are read by the import, the others are only for information.
+/// Columns of a sheet of actions. The first ones are read by the import, the others are only for
+/// information.
 const COLUMNS: [&str; 18] = [
     "id",
     "title",

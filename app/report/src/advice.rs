@@ -1,4 +1,5 @@
-//! Headlines and remedies for reports that can't be made, and for report files that fail their verification.
+//! Headlines and remedies for reports that can't be made, and for report files that fail their
+//! verification.
 
 use muster_core::text::{
     advice::{self, Advice},

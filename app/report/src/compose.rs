@@ -35,7 +35,8 @@ use super::{
     record::{QuestionFacts, RecordFacts},
 };
 
-/// Width of a chart. Pages scale it to three quarters, which gives its text the size of the other text.
+/// Width of a chart. Pages scale it to three quarters, which gives its text the size of the other
+/// text.
 const CHART_WIDTH: f32 = 640.0;
 
 /// Composes the page or the report.

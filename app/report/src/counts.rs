@@ -1,4 +1,5 @@
-//! Counts of the contents of a report, which the user is told after saving it. Tests compare them with the file.
+//! Counts of the contents of a report, which the user is told after saving it. Tests compare them
+//! with the file.
 
 use std::fmt;
 

@@ -64,8 +64,8 @@ fn to_answer(stated: &StatedAnswer) -> Answer {
     }
 }
 
-/// Returns remarks about an answer: the member who recorded it for a guest, a marked device, changes after the reveal, and
-/// different answers of the same person's other devices.
+/// Returns remarks about an answer: the member who recorded it for a guest, a marked device,
+/// changes after the reveal, and different answers of the same person's other devices.
 fn describe_remarks(answer: &RespondentAnswer) -> String {
     let describe = |stated: Option<&StatedAnswer>| match stated {
         Some(it) if it.note.is_empty() => it.text.clone(),

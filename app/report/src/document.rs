@@ -1,7 +1,8 @@
-//! The report as a document without a file format: sections of headings, paragraphs, tables, charts and notes.
+//! The report as a document without a file format: sections of headings, paragraphs, tables, charts
+//! and notes.
 //!
-//! **Invariant:** it contains only text and charts, so that the writers of file formats don't depend on the
-//! model.
+//! **Invariant:** it contains only text and charts, so that the writers of file formats don't
+//! depend on the model.
 
 use muster_core::{
     charts::ChartScene,

@@ -1,7 +1,8 @@
-//! A document as a Word file, meant to be edited: named styles, charts as pictures, and signature lines.
+//! A document as a Word file, meant to be edited: named styles, charts as pictures, and signature
+//! lines.
 //!
-//! This module, `cover` and `page` lay the document out. `markup` has the elements, and `file` the parts of the archive. The
-//! styles are in `assets/word/styles.xml`.
+//! This module, `cover` and `page` lay the document out. `markup` has the elements, and `file` the
+//! parts of the archive. The styles are in `assets/word/styles.xml`.
 //!
 //! Source: Office Open XML, ECMA-376, part 1, clause 17,
 //! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.

@@ -1,7 +1,8 @@
 //! The content of a deliverable: the board summary, the slides and the report.
 //!
-//! **Invariant:** it contains no single answer, no words of a respondent, and no assignment. People are named only as
-//! author, signer, checker, owner of an action, or in the list of participants. Everything else is in `record`.
+//! **Invariant:** it contains no single answer, no words of a respondent, and no assignment. People
+//! are named only as author, signer, checker, owner of an action, or in the list of participants.
+//! Everything else is in `record`.
 
 mod basis;
 mod chapters;
@@ -34,7 +35,8 @@ pub(super) use self::{
 use self::{participants::Participant, signers::Signers};
 use super::ReportSource;
 
-/// All content of a deliverable: the brief and the plan, with the facts about the review that surround them.
+/// All content of a deliverable: the brief and the plan, with the facts about the review that
+/// surround them.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct ReportFacts {
     pub(super) workspace: String,
@@ -110,7 +112,8 @@ pub(super) struct ReviewFacts {
     pub(super) fingerprint: String,
     /// Hash behind the fingerprint; empty in the same cases.
     pub(super) inputs_hash: String,
-    /// Whether this is a blind review that is not revealed. The record then contains only its author's answers.
+    /// Whether this is a blind review that is not revealed. The record then contains only its
+    /// author's answers.
     pub(super) hides_answers: bool,
     /// Whether the device that made the report can't decrypt some of the answers that count.
     pub(super) sealed: bool,
@@ -128,7 +131,8 @@ pub(super) struct ReviewFacts {
     /// Sentences about the original of a copy.
     #[serde(skip)]
     pub(super) origin: Option<String>,
-    /// Fingerprint of the last signed version before this one; empty if there is none, or it is the same.
+    /// Fingerprint of the last signed version before this one; empty if there is none, or it is the
+    /// same.
     #[serde(skip)]
     pub(super) replaced_fingerprint: String,
     /// Sentence that marks an earlier version of the review.
@@ -140,7 +144,8 @@ pub(super) struct ReviewFacts {
     /// Sentences about titles and scopes that were changed after signing.
     #[serde(skip)]
     pub(super) changed_titles: Vec<String>,
-    /// Sentences about late answers, corrections, and titles that were changed after the review was signed or closed.
+    /// Sentences about late answers, corrections, and titles that were changed after the review was
+    /// signed or closed.
     #[serde(skip)]
     pub(super) later_changes: Vec<String>,
 }
@@ -185,7 +190,8 @@ impl ReportFacts {
 }
 
 impl ReportFacts {
-    /// Takes out the list of participants and their quoted words, for a report that goes out with the attachments.
+    /// Takes out the list of participants and their quoted words, for a report that goes out with
+    /// the attachments.
     pub(super) fn remove_respondents(&mut self) {
         self.participants.clear();
         if let Some(brief) = &mut self.brief {

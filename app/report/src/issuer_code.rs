@@ -10,7 +10,8 @@ const GROUP_DIGITS: usize = 5;
 
 /// A hash of a device's public key, as 30 digits that can be read out in any language.
 ///
-/// It has almost 100 bits, because a forger has unlimited time to search for another key with the same code.
+/// It has almost 100 bits, because a forger has unlimited time to search for another key with the
+/// same code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct IssuerCode([u64; GROUPS]);
 

@@ -1,8 +1,9 @@
 //! All facts as versioned, canonical JSON (sorted keys, no whitespace) with a digest of each part.
 //!
-//! The file is `{"author", "body", "digests", "format", "signature", "version"}`, and its body has the facts of the
-//! report. A digest is the BLAKE3 hash of one part of the body in canonical form. It tells which part was changed. The
-//! signature, which `signed_json` adds, covers format, version, digests and author.
+//! The file is `{"author", "body", "digests", "format", "signature", "version"}`, and its body has
+//! the facts of the report. A digest is the BLAKE3 hash of one part of the body in canonical form.
+//! It tells which part was changed. The signature, which `signed_json` adds, covers format,
+//! version, digests and author.
 
 use std::collections::BTreeMap;
 
@@ -34,8 +35,8 @@ fn write_error(err: &serde_json::Error) -> ReportError {
     ReportError::Format { format: "JSON", why: err.to_string() }
 }
 
-/// Returns the digests of the parts of `body`: one for each question, such as `questions/00007`, and one for each other
-/// key.
+/// Returns the digests of the parts of `body`: one for each question, such as `questions/00007`,
+/// and one for each other key.
 pub(super) fn part_digests(body: &Value) -> BTreeMap<String, String> {
     let digest = |it: &Value| {
         let hash = blake3::derive_key(DIGEST_CONTEXT, canonical_json(it).as_bytes());

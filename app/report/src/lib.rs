@@ -1,12 +1,13 @@
 //! Reports about a review, as files in seven formats.
 //!
-//! The board summary, the slides and the report are *deliverables*. They are made from `facts`, which don't contain
-//! who answered what. The *record* holds the data, with names, and is made from `record`. `compose` builds a [`Document`]
-//! for PDF, Word and Markdown, and a deck of slides. Excel, CSV and JSON are forms of the record. `SENTENCES.md` lists
-//! the printed sentences with their tests.
+//! The board summary, the slides and the report are *deliverables*. They are made from `facts`,
+//! which don't contain who answered what. The *record* holds the data, with names, and is made from
+//! `record`. `compose` builds a [`Document`] for PDF, Word and Markdown, and a deck of slides.
+//! Excel, CSV and JSON are forms of the record. `SENTENCES.md` lists the printed sentences with
+//! their tests.
 //!
-//! **Invariant:** the same review, plan and options give the same bytes, apart from the issuer's signature. No file contains
-//! answers that a blind review still hides.
+//! **Invariant:** the same review, plan and options give the same bytes, apart from the issuer's
+//! signature. No file contains answers that a blind review still hides.
 
 pub mod actions;
 mod advice;
@@ -136,8 +137,8 @@ impl<'a> ReportSource<'a> {
         PlanView::new(self.workspace, self.review, today).arrange(plan)
     }
 
-    /// Returns the source of the rating that a deliverable shows. While a review is secret or unanswered, that is the
-    /// one before it.
+    /// Returns the source of the rating that a deliverable shows. While a review is secret or
+    /// unanswered, that is the one before it.
     fn rated(self) -> Option<Self> {
         let review = self.workspace.rated_review(self.review)?;
         let framework = self.workspace.framework_of(review).map_or(self.framework, AsRef::as_ref);
@@ -150,8 +151,8 @@ impl<'a> ReportSource<'a> {
         facts(ReportSource { workspace: renamed.as_ref().unwrap_or(self.workspace), ..self })
     }
 
-    /// Runs `work` on what the readers of a file may see, with Muster's texts and those of frameworks in `language`.
-    /// With a `version`, that takes the place of the review.
+    /// Runs `work` on what the readers of a file may see, with Muster's texts and those of
+    /// frameworks in `language`. With a `version`, that takes the place of the review.
     fn for_readers<R>(
         self,
         language: Locale,
@@ -177,8 +178,8 @@ impl<'a> ReportSource<'a> {
     }
 }
 
-/// Makes a report without a signature. Formats for people are in the language of `options`, whatever the
-/// window's language is. Formats for programs are the same in every language.
+/// Makes a report without a signature. Formats for people are in the language of `options`,
+/// whatever the window's language is. Formats for programs are the same in every language.
 pub fn make_report(
     source: ReportSource<'_>,
     options: &ReportOptions,
@@ -270,8 +271,8 @@ fn compose_document(source: ReportSource<'_>, options: &ReportOptions) -> Docume
     compose::compose_document(&gather_deliverable(source, options), options)
 }
 
-/// Draws the page or slide with this index, and returns it with its text. For a report's pages other than the summary,
-/// that text is the list of sections.
+/// Draws the page or slide with this index, and returns it with its text. For a report's pages
+/// other than the summary, that text is the list of sections.
 fn draw_preview(
     source: ReportSource<'_>,
     options: &ReportOptions,

@@ -1,4 +1,5 @@
-//! The archive of a Word or PowerPoint file: parts, their content types, and the relationships between them.
+//! The archive of a Word or PowerPoint file: parts, their content types, and the relationships
+//! between them.
 //!
 //! Parts are made from XML templates in `assets`, in which `{{name}}` stands for a value.
 //!

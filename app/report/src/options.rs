@@ -52,10 +52,11 @@ pub enum ReportKind {
     Page,
     /// The full report.
     Report,
-    /// The report with a comparison of the sites. It is a kind of its own, because other sites go on changing after a
-    /// review is signed.
+    /// The report with a comparison of the sites. It is a kind of its own, because other sites go
+    /// on changing after a review is signed.
     ReportWithSites,
-    /// The report for an auditor, without participants and quotations. It is saved in a [package](crate::package).
+    /// The report for an auditor, without participants and quotations. It is saved in a
+    /// [package](crate::package).
     Package,
     Slides,
     /// Everything with names, for members.
@@ -153,7 +154,8 @@ impl ReportFormat {
         }
     }
 
-    /// Returns whether a file in this format gets the signature of the device. The other formats are made to be edited.
+    /// Returns whether a file in this format gets the signature of the device. The other formats
+    /// are made to be edited.
     pub fn is_signed(self) -> bool {
         matches!(self, Self::Pdf | Self::Json)
     }

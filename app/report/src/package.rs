@@ -1,9 +1,12 @@
-//! The package for an auditor: a zip file with the report, a table of ratings and checks, and the attachments.
+//! The package for an auditor: a zip file with the report, a table of ratings and checks, and the
+//! attachments.
 //!
 //! **Invariants:**
-//! - Nothing that Muster writes into it names a respondent as such, or has their level or note. So an attachment of an
-//!   answer loses its name, and neither its position nor its time depends on its author.
-//! - It is made from what the readers of a file may see, so it has nothing from a review that is still blind.
+//! - Nothing that Muster writes into it names a respondent as such, or has their level or note. So
+//!   an attachment of an answer loses its name, and neither its position nor its time depends on
+//!   its author.
+//! - It is made from what the readers of a file may see, so it has nothing from a review that is
+//!   still blind.
 //! - Every path is [made by Muster](paths), whatever a file or a question is called.
 
 mod paths;
@@ -67,7 +70,8 @@ pub struct PackageEntry {
 pub struct PackageAttachment {
     pub by: MemberId,
     pub piece: Evidence,
-    /// Whether it may be the reply that an answer was imported from, which has its sender's name, levels and notes.
+    /// Whether it may be the reply that an answer was imported from, which has its sender's name,
+    /// levels and notes.
     pub may_be_reply: bool,
 }
 
@@ -120,7 +124,8 @@ impl PackageContents {
         Self { included, missing }
     }
 
-    /// Writes the archive around the finished `report`. It fails if any of the included files can't be opened.
+    /// Writes the archive around the finished `report`. It fails if any of the included files can't
+    /// be opened.
     pub(crate) async fn write(
         &self,
         node: &NodeHandle,
@@ -132,7 +137,8 @@ impl PackageContents {
             return Err(Advice::new(tr!("package-empty"), "").into());
         }
         let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
-        // The time of an attachment would tell who added it. Most are compressed already, so more effort gains little.
+        // The time of an attachment would tell who added it. Most are compressed already, so more
+        // effort gains little.
         let format = SimpleFileOptions::default().last_modified_time(DateTime::default());
         let format = format.compression_level(Some(1));
         for PackageEntry { key, path, .. } in &self.included {
@@ -250,7 +256,8 @@ fn is_email(name: &str) -> bool {
 
 /// Returns the files of the answers to `question`, ordered by their ids, which are random.
 fn answer_files(source: ReportSource<'_>, question: &NodeId) -> Vec<(FileRef, PackageAttachment)> {
-    // Other members can open only their own files, so every one in their package would be known as theirs.
+    // Other members can open only their own files, so every one in their package would be known as
+    // theirs.
     if !source.workspace.reads_notes() {
         return Vec::new();
     }

@@ -1,6 +1,7 @@
 //! The board summary as it is printed: the view of a result, cut to one sheet.
 //!
-//! **Invariant:** it has at most [`MAX_WORDS`] words, and fits an A4 page at 9 pt. Entries that don't fit are counted.
+//! **Invariant:** it has at most [`MAX_WORDS`] words, and fits an A4 page at 9 pt. Entries that
+//! don't fit are counted.
 
 mod height;
 mod limits;
@@ -40,7 +41,8 @@ const CHART_WIDTHS: [f32; 2] = [410.0, 640.0];
 pub struct PageFrame {
     /// Organisation and scope; mark and day.
     pub head: [String; 2],
-    /// Says that the page is unsigned or incomplete, or that its result calculates differently; may be empty.
+    /// Says that the page is unsigned or incomplete, or that its result calculates differently; may
+    /// be empty.
     pub notice: String,
     /// Framework, signers, correction and fingerprint.
     pub signature: String,
@@ -69,7 +71,8 @@ pub struct PrintedPage {
     pub open_heading: String,
     pub total: String,
     pub rows: Vec<PrintedRow>,
-    /// A lead and a text each for the rows that are left out, the gaps without a finding, and what got worse.
+    /// A lead and a text each for the rows that are left out, the gaps without a finding, and what
+    /// got worse.
     pub below_rows: Vec<[String; 2]>,
     pub lists: Vec<PrintedList>,
     /// Lists that are set as one line each: label and text.
@@ -270,8 +273,8 @@ fn count_more(n: usize) -> String {
 
 /// Returns the items that get a row, and the others. Both keep their order.
 ///
-/// A failed check and an accepted risk keep their rows. Otherwise the most severe do, and among equal ones those that a
-/// person has worked on.
+/// A failed check and an accepted risk keep their rows. Otherwise the most severe do, and among
+/// equal ones those that a person has worked on.
 fn choose_rows(items: &[OpenItem], limits: Limits) -> (Vec<&OpenItem>, Vec<&OpenItem>) {
     let mut candidates: Vec<(usize, &OpenItem)> = items.iter().enumerate().collect();
     candidates.sort_by_key(|(_, item)| {
@@ -316,8 +319,9 @@ impl RestRoom {
     pub(crate) const SLIDE: Self = Self { items: 5, gaps: 3, characters: 80 };
 }
 
-/// Prints a line for the items without a row, and one for the gaps without a finding. The first names items with their
-/// severity, counts the others, and has the cost of all, so that the total adds up.
+/// Prints a line for the items without a row, and one for the gaps without a finding. The first
+/// names items with their severity, counts the others, and has the cost of all, so that the total
+/// adds up.
 pub(crate) fn print_rest(
     page: &BoardSummary,
     rest: &[&OpenItem],
@@ -364,7 +368,8 @@ fn cut_to(text: &str, room: TextRoom) -> String {
     shorten(&words.join(" "), length.min(room.characters))
 }
 
-/// Returns the first line below the headline, and a smaller one: the facilitator's words and Muster's, or only Muster's.
+/// Returns the first line below the headline, and a smaller one: the facilitator's words and
+/// Muster's, or only Muster's.
 fn print_lead(page: &BoardSummary) -> [String; 2] {
     // The heading of the chart has the change of the score, unless the chart shows another measure.
     let change = match (&page.other_measure, page.standing.change.as_str()) {
@@ -421,7 +426,8 @@ fn print_scores(page: &BoardSummary, limits: Limits) -> (PrintedList, Option<Cha
     (list, Some(draw_scores(&chart, if page.essentials.is_empty() { wide } else { narrow })))
 }
 
-/// Lists up to `count` essentials. If there are more, the heading has the tally if each is either met or not.
+/// Lists up to `count` essentials. If there are more, the heading has the tally if each is either
+/// met or not.
 pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
     if all.is_empty() {
         return PrintedList::default();
@@ -438,7 +444,8 @@ pub(crate) fn print_essentials(all: &[PageEntry], count: usize) -> PrintedList {
     PrintedList::new(&list, count, 70)
 }
 
-/// Steps and strengths are only examples, so those that are left out aren't counted, and none repeats an essential.
+/// Steps and strengths are only examples, so those that are left out aren't counted, and none
+/// repeats an essential.
 fn print_lists(page: &BoardSummary, essentials: &PrintedList, limits: Limits) -> Vec<PrintedList> {
     let print = |list, count| PrintedList::new(list, count, limits.characters());
     let examples = |list, count| {

@@ -1,7 +1,8 @@
 //! A document as PDF. It is tagged (PDF/UA-1) and has an outline. The same document
 //! gives the same bytes.
 //!
-//! The typst source is compiled into Muster. Installed fonts are used only for characters that the shipped fonts lack.
+//! The typst source is compiled into Muster. Installed fonts are used only for characters that the
+//! shipped fonts lack.
 
 mod template_json;
 
@@ -59,7 +60,8 @@ fn characters_of(document: &Document) -> BTreeSet<char> {
     characters.into_inner()
 }
 
-/// Returns the job for `document`. Characters that are neither in `shipped` nor in `installed` are replaced.
+/// Returns the job for `document`. Characters that are neither in `shipped` nor in `installed` are
+/// replaced.
 fn typeset_job(
     document: &Document,
     shipped: &BTreeSet<char>,

@@ -2,7 +2,8 @@
 //!
 //! Each is a file in the data directory. None is exchanged with other devices.
 //!
-//! **Invariant:** a report takes no text from here. The author line is copied into a review before its first signature.
+//! **Invariant:** a report takes no text from here. The author line is copied into a review before
+//! its first signature.
 
 use std::{
     fs, io,
@@ -113,7 +114,8 @@ pub fn read_logo(path: &Path) -> Result<Logo, Advice> {
     })
 }
 
-/// Returns the intent that names `author` in `review`; `None` if the review has an author or was ever signed.
+/// Returns the intent that names `author` in `review`; `None` if the review has an author or was
+/// ever signed.
 pub fn name_author(workspace: &Workspace, review: &Review, author: &str) -> Option<WriteJudgement> {
     let has_author = review.settings.judged_text(&JudgementKey::PreparedBy).is_some();
     (!author.is_empty() && !has_author && !was_signed(workspace, review))

@@ -1,5 +1,5 @@
-//! The content of the record: the figures of the result, the plan in today's state, and all entries of people with their
-//! names. It is for members. Explanations and advice are left to the report.
+//! The content of the record: the figures of the result, the plan in today's state, and all entries
+//! of people with their names. It is for members. Explanations and advice are left to the report.
 //!
 //! **Invariant:** every field that a person can fill in is included.
 
@@ -72,7 +72,8 @@ pub(super) struct RecordFacts {
     pub(super) exported_actions: Vec<ExportedAction>,
     /// Routines, including those that were stopped.
     pub(super) routines: Vec<RecordedAction>,
-    /// Sentences about completed routines, the decision that is asked for, and the paragraphs on dimensions.
+    /// Sentences about completed routines, the decision that is asked for, and the paragraphs on
+    /// dimensions.
     pub(super) follow_ups: Vec<String>,
     /// Day as of which they are shown.
     pub(super) plan_day: Date,
@@ -90,8 +91,8 @@ pub(super) struct RecordedReview {
     pub(super) facts: ReviewFacts,
     /// Sentence about the members who could read answers before the reveal.
     pub(super) secrecy_text: String,
-    /// Sentences about accepted late submissions, excluded answers, marked devices, changed titles, similar names, and
-    /// a result that this version calculates differently.
+    /// Sentences about accepted late submissions, excluded answers, marked devices, changed titles,
+    /// similar names, and a result that this version calculates differently.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) remarks: Vec<String>,
 }

@@ -1,4 +1,5 @@
-//! The use case that saves a report, the board summary, slides, the package for an auditor or the record.
+//! The use case that saves a report, the board summary, slides, the package for an auditor or the
+//! record.
 
 use std::{path::PathBuf, sync::Arc};
 
@@ -32,7 +33,8 @@ pub struct ShareReport {
     pub framework: Arc<Framework>,
     pub options: ReportOptions,
     pub format: ReportFormat,
-    /// The files that are saved together, if the kind is [`ReportKind::Package`]. `format` is that of their report.
+    /// The files that are saved together, if the kind is [`ReportKind::Package`]. `format` is that
+    /// of their report.
     pub package: Option<PackageContents>,
     /// Data directory whose logo and template are used, unless the options have their own.
     pub profile_dir: Option<PathBuf>,
@@ -154,7 +156,8 @@ impl UseCase for ShareReport {
         if !self.review.can_be_amended() {
             let shared =
                 Handouts { shared_reviews: [self.review.id].into(), ..Handouts::default() };
-            // The page is saved. If this fails, as in a read-only workspace, Muster only goes on offering it.
+            // The page is saved. If this fails, as in a read-only workspace, Muster only goes on
+            // offering it.
             drop(node.note_handouts(self.workspace.id, shared).await);
         }
         Ok((report, options.template.is_some()))

@@ -1,10 +1,11 @@
 //! Signatures of saved reports, and their verification without a workspace.
 //!
-//! The device that saves a report is its *issuer*, and signs the whole file. A PDF carries the signature in a
-//! comment; `signed_json` has the form of the record.
+//! The device that saves a report is its *issuer*, and signs the whole file. A PDF carries the
+//! signature in a comment; `signed_json` has the form of the record.
 //!
-//! **Invariant:** a file is accepted only if it is, byte for byte, what the device with the reader's issuer code signed.
-//! No error shows the file's own code, because a reader would use it for the check.
+//! **Invariant:** a file is accepted only if it is, byte for byte, what the device with the
+//! reader's issuer code signed. No error shows the file's own code, because a reader would use it
+//! for the check.
 
 use data_encoding::HEXLOWER;
 use muster_base::ids::DeviceId;
@@ -60,7 +61,8 @@ pub enum ReportCheckError {
     ChangedParts(Vec<String>),
 }
 
-/// Returns the statement that `issuer` has to sign for a report; `None` if `bytes` can't carry a signature.
+/// Returns the statement that `issuer` has to sign for a report; `None` if `bytes` can't carry a
+/// signature.
 pub fn bytes_to_sign(bytes: &[u8], format: ReportFormat, issuer: DeviceId) -> Option<Vec<u8>> {
     if format == ReportFormat::Json {
         return signed_json::bytes_to_sign(bytes, issuer);
@@ -83,7 +85,8 @@ pub fn with_signature(
     Some([&before, MARKER, digits.as_bytes(), &after].concat())
 }
 
-/// Checks that the device with the code `expected` signed exactly this file. Without a code, every file is refused.
+/// Checks that the device with the code `expected` signed exactly this file. Without a code, every
+/// file is refused.
 pub fn check_report(
     bytes: &[u8],
     expected: Option<IssuerCode>,
@@ -111,7 +114,8 @@ pub(super) fn check_statement(
 /// Adds an empty comment to a file, and returns the bytes before and after the comment's text.
 fn split_for_comment(bytes: &[u8], format: ReportFormat) -> Option<(Vec<u8>, Vec<u8>)> {
     if format == ReportFormat::Pdf {
-        // A comment here moves no object, and the file still ends with the three lines that viewers look for.
+        // A comment here moves no object, and the file still ends with the three lines that viewers
+        // look for.
         let (body, end) = split_before_last(bytes, b"startxref")?;
         Some(([body, b"%"].concat(), [b"\n", end].concat()))
     } else {
@@ -135,7 +139,8 @@ pub(super) fn decode_signature(device: &[u8], signature: &[u8]) -> Option<Signed
     })
 }
 
-/// Returns the statement for a file. Its two parts are hashed separately, so that the signature can't be moved.
+/// Returns the statement for a file. Its two parts are hashed separately, so that the signature
+/// can't be moved.
 fn file_statement(before: &[u8], after: &[u8]) -> Vec<u8> {
     [MARKER, blake3::hash(before).as_bytes(), blake3::hash(after).as_bytes()].concat()
 }

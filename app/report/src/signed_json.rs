@@ -1,6 +1,7 @@
 //! Signatures of the record in JSON.
 //!
-//! **Invariant:** an accepted file equals, byte for byte, the file that Muster writes for its content.
+//! **Invariant:** an accepted file equals, byte for byte, the file that Muster writes for its
+//! content.
 
 use muster_base::ids::{DeviceId, NodeId};
 use muster_model::snapshot::signing::{self, SignatureClaim};
@@ -38,7 +39,8 @@ pub struct CheckedApproval {
     pub device: DeviceId,
     /// Fingerprint of the signed result.
     pub fingerprint: String,
-    /// Whether the signed fingerprint and tier are those that the file states. The other figures aren't compared.
+    /// Whether the signed fingerprint and tier are those that the file states. The other figures
+    /// aren't compared.
     pub is_current: bool,
     /// Note of the member.
     pub note: String,
@@ -101,7 +103,8 @@ fn check_approvals(body: &Value) -> Result<Vec<CheckedApproval>, ReportCheckErro
     Ok(out)
 }
 
-/// Checks the signature of `person`, and that the file shows what was signed; `None` if either isn't right.
+/// Checks the signature of `person`, and that the file shows what was signed; `None` if either
+/// isn't right.
 fn check_approval(body: &Value, person: &Value, name: &str) -> Option<CheckedApproval> {
     let proof = person.get("proof")?;
     let text = |key: &str| proof.get(key).and_then(Value::as_str);
@@ -165,7 +168,8 @@ fn check_parts(body: &Value, digests: Option<&Value>) -> Result<(), ReportCheckE
     let (Some(keys), Some(signed)) = (body.as_object(), digests.and_then(Value::as_object)) else {
         return Err(ReportCheckError::Changed);
     };
-    // A key such as `questions/00007` would replace the digest of that question, and an empty list has no digest.
+    // A key such as `questions/00007` would replace the digest of that question, and an empty list
+    // has no digest.
     if keys.keys().any(|it| it.contains('/')) || !keys.contains_key("questions") {
         return Err(ReportCheckError::Changed);
     }
@@ -183,7 +187,8 @@ fn check_parts(body: &Value, digests: Option<&Value>) -> Result<(), ReportCheckE
     if found.len() == signed.len() { Ok(()) } else { Err(ReportCheckError::Changed) }
 }
 
-/// Returns the question at a place in the body. Its id is parsed, so that a forger can't put sentences into an error.
+/// Returns the question at a place in the body. Its id is parsed, so that a forger can't put
+/// sentences into an error.
 fn question_at(body: &Value, place: &str) -> Option<NodeId> {
     let index: usize = place.strip_prefix("questions/")?.parse().ok()?;
     body.get("questions")?.get(index)?.get("id")?.as_str()?.parse().ok()

@@ -2,9 +2,12 @@
 //!
 //! `compose/slides.rs` decides what the slides say. This module lays them out and writes the file:
 //!
-//! 1. `template` supplies masters and layouts: the shipped ones in `assets/slides/template`, or the user's.
-//! 2. `cover`, `charts` and `panels` draw each kind of slide on a `canvas`, as shapes and texts that can be edited.
-//! 3. `text_fit` estimates the size of texts and shortens those that are too long. The notes have their full text.
+//! 1. `template` supplies masters and layouts: the shipped ones in `assets/slides/template`, or the
+//!    user's.
+//! 2. `cover`, `charts` and `panels` draw each kind of slide on a `canvas`, as shapes and texts
+//!    that can be edited.
+//! 3. `text_fit` estimates the size of texts and shortens those that are too long. The notes have
+//!    their full text.
 //! 4. `package` puts all parts and their relationships into the archive.
 //!
 //! **Invariant:** the same deck and template give the same bytes.
@@ -38,9 +41,11 @@ const FOOTER: f32 = 48.0;
 /// Number of characters that fit into the title of a content slide.
 const LONG_TITLE: usize = 100;
 
-/// Writes the slides of `deck` with the masters and layouts of the user's `own` template, or else of the shipped one.
+/// Writes the slides of `deck` with the masters and layouts of the user's `own` template, or else
+/// of the shipped one.
 ///
-/// On the user's template, only a logo is drawn outside the placeholders, because the rest may hold their design.
+/// On the user's template, only a logo is drawn outside the placeholders, because the rest may hold
+/// their design.
 pub(super) fn write_slides(
     deck: &SlideDeck,
     own: Option<&SlideTemplate>,
@@ -113,7 +118,8 @@ fn draw_content(canvas: &mut Canvas<'_>, slide: &Slide, footer: &str) {
     canvas.slide_number();
 }
 
-/// Returns the area below the title: the template's content placeholder, or a fixed share of the slide if it has none.
+/// Returns the area below the title: the template's content placeholder, or a fixed share of the
+/// slide if it has none.
 fn content_frame(template: &SlideTemplate) -> SlideFrame {
     let content = template.content.placeholder(&CONTENTS).and_then(|it| it.frame);
     content.filter(|it| it.width > 0 && it.height > 0).unwrap_or_else(|| {

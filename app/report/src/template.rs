@@ -14,7 +14,8 @@ pub(crate) const MAX_BYTES: u64 = 32 << 20;
 ///
 /// # Errors
 ///
-/// Returns [`ReportError::Template`] with the path and the reason if the file can't be read or used.
+/// Returns [`ReportError::Template`] with the path and the reason if the file can't be read or
+/// used.
 pub fn read_template(path: &Path) -> Result<SlideTemplate, ReportError> {
     let why = match input_files::read_file(path, MAX_BYTES).map(|it| SlideTemplate::read(&it)) {
         Ok(Ok(template)) => return Ok(template),

@@ -1,8 +1,10 @@
 //! Estimates the space that texts need on a slide or page, and shortens them.
 //!
-//! The fonts of a template are unknown, so widths are estimated for a common font, with room for a wider one.
+//! The fonts of a template are unknown, so widths are estimated for a common font, with room for a
+//! wider one.
 
-/// Width of a wide font, such as the fallback of many Linux systems, relative to [`character_width`].
+/// Width of a wide font, such as the fallback of many Linux systems, relative to
+/// [`character_width`].
 pub(super) const WIDE_FONT: f32 = 1.12;
 /// The same for bold text.
 pub(super) const WIDE_BOLD_FONT: f32 = 1.27;
@@ -20,7 +22,8 @@ pub(super) struct FittedText {
     pub(super) breaks_word: bool,
 }
 
-/// Shortens `text` to at most `max_lines` lines of the width `max_width`, in hundredths of the font size.
+/// Shortens `text` to at most `max_lines` lines of the width `max_width`, in hundredths of the font
+/// size.
 pub(super) fn fit_text(text: &str, max_width: i64, max_lines: usize) -> FittedText {
     let whole = wrap_text(text, max_width, max_lines);
     if whole.fitting == text.len() {

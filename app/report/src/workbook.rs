@@ -1,6 +1,8 @@
-//! The record and plans as Excel workbooks: one table for each sheet, with a filter, and with figures as numbers.
+//! The record and plans as Excel workbooks: one table for each sheet, with a filter, and with
+//! figures as numbers.
 //!
-//! **Invariant:** no cell holds a formula. The record's sheets of answers and actions can be imported again.
+//! **Invariant:** no cell holds a formula. The record's sheets of answers and actions can be
+//! imported again.
 
 mod record_sheets;
 
@@ -26,7 +28,8 @@ const MAX_WIDTH: u32 = 60;
 const NARROW_WIDTH: u32 = 26;
 /// Width of a sheet that is still legible on one page, in characters.
 const PAGE_WIDTH: u32 = 160;
-/// Rows that decide the widths of columns. Later rows rarely widen them, and measuring a long list takes time.
+/// Rows that decide the widths of columns. Later rows rarely widen them, and measuring a long list
+/// takes time.
 const MEASURED_ROWS: usize = 500;
 /// First year that Excel can store as a date.
 const FIRST_YEAR: u16 = 1900;
@@ -189,7 +192,8 @@ fn fit_cell(text: &str) -> Cow<'_, str> {
     format!("{beginning}{remark}").into()
 }
 
-/// Returns the height in which the wrapped texts of a row fit. Not every program computes it when it opens a file.
+/// Returns the height in which the wrapped texts of a row fit. Not every program computes it when
+/// it opens a file.
 fn row_height(cells: &[SheetCell], widths: &[f64]) -> f64 {
     let line_count = |text: &str, width: f64| -> f64 {
         let length = |it: &str| f64::from(u32::try_from(it.chars().count()).unwrap_or(u32::MAX));
@@ -204,8 +208,8 @@ fn row_height(cells: &[SheetCell], widths: &[f64]) -> f64 {
     (lines * LINE_HEIGHT).min(MAX_HEIGHT)
 }
 
-/// Returns the width of each column: that of its longest line in the first [`MEASURED_ROWS`] rows, up to [`MAX_WIDTH`].
-/// Wide columns get narrower until the sheet fits on a page.
+/// Returns the width of each column: that of its longest line in the first [`MEASURED_ROWS`] rows,
+/// up to [`MAX_WIDTH`]. Wide columns get narrower until the sheet fits on a page.
 fn column_widths(sheet: &WorkbookSheet) -> Vec<f64> {
     let mut widths: Vec<usize> = sheet.header.iter().map(|it| it.chars().count() + 3).collect();
     for row in sheet.rows.iter().take(MEASURED_ROWS) {

@@ -1,8 +1,11 @@
-//! Sync in the background: the user's consent, the login entry, and the process `muster serve --background`.
+//! Sync in the background: the user's consent, the login entry, and the process
+//! `muster serve --background`.
 //!
-//! All state is in files of the data folder, so that the window, commands, the installer and that process agree on it.
+//! All state is in files of the data folder, so that the window, commands, the installer and that
+//! process agree on it.
 //!
-//! **Invariant:** there is a login entry only with consent, and only until the process finds that its duty has ended.
+//! **Invariant:** there is a login entry only with consent, and only until the process finds that
+//! its duty has ended.
 
 mod launcher;
 #[cfg(any(windows, target_os = "macos"))]
@@ -35,12 +38,15 @@ use crate::{
 pub const PERIOD: Duration = Duration::from_hours(30 * 24);
 /// Longest time for which an open review keeps it syncing after that.
 const LONGEST_PERIOD: Duration = Duration::from_hours(90 * 24);
-/// File with the time in milliseconds until which open reviews need sync. The process reads it before it has any key.
+/// File with the time in milliseconds until which open reviews need sync. The process reads it
+/// before it has any key.
 const NEEDED_FILE: &str = "background.needed";
-/// File with [`DECLINED`], or with the time of the last use in milliseconds. It is missing until the user is asked.
+/// File with [`DECLINED`], or with the time of the last use in milliseconds. It is missing until
+/// the user is asked.
 const CONSENT_FILE: &str = "background";
 const DECLINED: &str = "off";
-/// File with the program that the login entry starts. The process ends without it, which the Windows installer relies on.
+/// File with the program that the login entry starts. The process ends without it, which the
+/// Windows installer relies on.
 const PROGRAM_FILE: &str = "background.program";
 /// File that the process locks.
 const LOCK_FILE: &str = "background.lock";
@@ -64,7 +70,8 @@ pub enum Duty {
     Serve,
     /// It waits without syncing, because the settings file can't be read.
     Pause,
-    /// It ends, because an installer or another copy of the program takes over, or the login entry was removed.
+    /// It ends, because an installer or another copy of the program takes over, or the login entry
+    /// was removed.
     Yield,
     /// It ends and removes the login entry.
     Retire,
@@ -78,8 +85,8 @@ pub struct BackgroundSync {
 }
 
 impl BackgroundSync {
-    /// Returns the one with the user's real login entry; `None` unless `data_dir` is their default data folder.
-    /// A program that macOS runs from a temporary path has none either.
+    /// Returns the one with the user's real login entry; `None` unless `data_dir` is their default
+    /// data folder. A program that macOS runs from a temporary path has none either.
     pub fn of_user(data_dir: &Path) -> Option<Self> {
         if DataLocation::of(data_dir).kind != DataFolderKind::UserDefault {
             return None;
@@ -114,7 +121,8 @@ impl BackgroundSync {
         self.launcher.program()
     }
 
-    /// Reads the state. A login entry that the user or their company has removed or disabled counts as off.
+    /// Reads the state. A login entry that the user or their company has removed or disabled counts
+    /// as off.
     pub fn state(&self) -> BackgroundState {
         if MachineSettings::current().forbids_background {
             BackgroundState::Forbidden
@@ -129,7 +137,8 @@ impl BackgroundSync {
         }
     }
 
-    /// Like [`Self::state`], for a process that doesn't [renew](Self::renew) it: a consent without a duty counts as off.
+    /// Like [`Self::state`], for a process that doesn't [renew](Self::renew) it: a consent without
+    /// a duty counts as off.
     pub fn state_at(&self, now: Timestamp) -> BackgroundState {
         match self.state() {
             BackgroundState::On if self.duty(now) != Duty::Serve => BackgroundState::Off,
@@ -145,7 +154,8 @@ impl BackgroundSync {
     ///
     /// # Errors
     ///
-    /// The system or the settings file refuses the login entry or the process. Background sync is off then.
+    /// The system or the settings file refuses the login entry or the process. Background sync is
+    /// off then.
     pub fn set_consent(&self, consent: Consent, now: Timestamp) -> io::Result<()> {
         if consent == Consent::Declined {
             self.write(CONSENT_FILE, DECLINED)?;
@@ -170,8 +180,8 @@ impl BackgroundSync {
         self.start_process()
     }
 
-    /// Notes a use of the window, and starts background sync again if it is on. The errors are those of
-    /// [`Self::set_consent`], but the consent stays.
+    /// Notes a use of the window, and starts background sync again if it is on. The errors are
+    /// those of [`Self::set_consent`], but the consent stays.
     pub fn renew(&self, now: Timestamp) -> io::Result<()> {
         match self.state() {
             BackgroundState::On => self.start(now),
@@ -220,7 +230,8 @@ impl BackgroundSync {
         FileLock::try_take(&self.data_dir.join(LOCK_FILE)).map_err(io::Error::other)
     }
 
-    /// Returns the next step of the process. A clock that was set back doesn't prolong the duty without end.
+    /// Returns the next step of the process. A clock that was set back doesn't prolong the duty
+    /// without end.
     pub fn duty(&self, now: Timestamp) -> Duty {
         let age = self.last_use().map(|it| Duration::from_millis(it.0.abs_diff(now.0)));
         let is_needed = self.needed_until().is_some_and(|it| now < it);
@@ -238,7 +249,8 @@ impl BackgroundSync {
         }
     }
 
-    /// Removes the login entry, which also ends the process. The consent stays for the next use of the window.
+    /// Removes the login entry, which also ends the process. The consent stays for the next use of
+    /// the window.
     pub fn retire(&self) -> io::Result<()> {
         // This file goes first: without the entry, it would mean that the user has removed that.
         match fs::remove_file(self.data_dir.join(PROGRAM_FILE)) {

@@ -1,7 +1,9 @@
-//! Folders that a cloud service keeps in step with other computers. They suit a backup, but not the data folder.
+//! Folders that a cloud service keeps in step with other computers. They suit a backup, but not the
+//! data folder.
 //!
-//! The services are recognised by the names of their folders, by environment variables, and by the files that they put
-//! at their root. That is best effort: a renamed folder without such a file goes unnoticed.
+//! The services are recognised by the names of their folders, by environment variables, and by the
+//! files that they put at their root. That is best effort: a renamed folder without such a file
+//! goes unnoticed.
 
 use std::{
     env,
@@ -22,8 +24,8 @@ const NEXTCLOUD: &str = "Nextcloud";
 /// Variables in which `OneDrive` names its folders on Windows, the company's first.
 const ONEDRIVE_VARIABLES: [&str; 3] = ["OneDriveCommercial", "OneDriveConsumer", "OneDrive"];
 
-/// Names of root folders in lower case, with their service. An account may follow, as in `OneDrive - Harbour`,
-/// `OneDrive-Personal` or `Dropbox (Harbour)`.
+/// Names of root folders in lower case, with their service. An account may follow, as in
+/// `OneDrive - Harbour`, `OneDrive-Personal` or `Dropbox (Harbour)`.
 const ROOT_NAMES: [(&str, &str); 12] = [
     ("onedrive", ONEDRIVE),
     ("dropbox", DROPBOX),
@@ -67,7 +69,8 @@ impl CloudSearch {
         Self {
             home: env::home_dir(),
             onedrive: named.filter(|it| it.is_absolute()).collect(),
-            // Other letters may be network drives, which take long to answer while they are disconnected.
+            // Other letters may be network drives, which take long to answer while they are
+            // disconnected.
             drives: if cfg!(windows) { vec![r"G:\".into()] } else { Vec::new() },
         }
     }
@@ -84,15 +87,17 @@ impl CloudSearch {
         folders.into_iter().find_map(|it| self.service_at_root(it))
     }
 
-    /// Returns a cloud folder of the user that could hold a backup. It reads folders, which can take seconds.
+    /// Returns a cloud folder of the user that could hold a backup. It reads folders, which can
+    /// take seconds.
     pub fn find_folder(&self) -> Option<CloudFolder> {
         self.roots().into_iter().find_map(writable_part)
     }
 
-    /// Looks for the shared folder of `workspace`, which the inviter calls `name`. It searches only the two top levels
-    /// of cloud folders, which can take seconds.
+    /// Looks for the shared folder of `workspace`, which the inviter calls `name`. It searches only
+    /// the two top levels of cloud folders, which can take seconds.
     ///
-    /// A folder with the workspace's files comes first, because a service may give a shared folder another name.
+    /// A folder with the workspace's files comes first, because a service may give a shared folder
+    /// another name.
     pub fn find_shared_folder(&self, name: &str, workspace: WorkspaceId) -> Option<PathBuf> {
         // The name comes from a ticket, and mustn't lead anywhere else.
         let name = Path::new(name).file_name()?;
@@ -117,7 +122,8 @@ impl CloudSearch {
             parents.extend(inner.map(|it| home.join(it)).into_iter().chain([home.clone()]));
         }
         let listed = parents.iter().flat_map(|it| list_folder(it)).filter_map(|path| {
-            // Only the name counts here: macOS asks for permission before a program may look into Documents.
+            // Only the name counts here: macOS asks for permission before a program may look into
+            // Documents.
             Some(CloudFolder { service: service_by_name(&path)?, path })
         });
         let named =
@@ -133,7 +139,8 @@ impl CloudSearch {
     }
 }
 
-/// Returns the folder in which Windows keeps a company's libraries: `Harbour` beside `OneDrive - Harbour`.
+/// Returns the folder in which Windows keeps a company's libraries: `Harbour` beside
+/// `OneDrive - Harbour`.
 fn sharepoint_root(onedrive: &Path) -> Option<PathBuf> {
     let company = onedrive.file_name()?.to_str()?.strip_prefix("OneDrive - ")?;
     Some(onedrive.with_file_name(company))
@@ -150,7 +157,8 @@ fn writable_part(folder: CloudFolder) -> Option<CloudFolder> {
 
 fn service_by_name(folder: &Path) -> Option<&'static str> {
     let name = folder.file_name()?.to_string_lossy().to_lowercase();
-    // A hyphen stands before an account only on macOS. Elsewhere `dropbox-tools` is an ordinary folder.
+    // A hyphen stands before an account only on macOS. Elsewhere `dropbox-tools` is an ordinary
+    // folder.
     let is_on_macos = folder.parent().is_some_and(|it| it.ends_with("Library/CloudStorage"));
     let is_account = |rest: &str| {
         rest.is_empty()
@@ -168,7 +176,8 @@ fn service_by_name(folder: &Path) -> Option<&'static str> {
 }
 
 fn service_by_marker(folder: &Path) -> Option<&'static str> {
-    // The folder `.dropbox` in a home folder holds only settings; at the root of a Dropbox it is a file.
+    // The folder `.dropbox` in a home folder holds only settings; at the root of a Dropbox it is a
+    // file.
     if folder.join(".dropbox").is_file() || folder.join(".dropbox.cache").is_dir() {
         return Some(DROPBOX);
     }

@@ -43,7 +43,8 @@ impl DataLocation {
 
 /// Returns the user's default data folder; `None` if they have no home folder.
 ///
-/// On Windows it lies outside the roaming profile, whose copies would make two computers one device.
+/// On Windows it lies outside the roaming profile, whose copies would make two computers one
+/// device.
 pub fn default_data_dir() -> Option<PathBuf> {
     directories::ProjectDirs::from("", "", "muster").map(|it| it.data_local_dir().to_owned())
 }

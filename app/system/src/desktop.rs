@@ -1,4 +1,5 @@
-//! The computer and its desktop: its name and language, and the programs that open a file or show it in its folder.
+//! The computer and its desktop: its name and language, and the programs that open a file or show
+//! it in its folder.
 
 use std::{
     ffi::OsString,
@@ -23,12 +24,14 @@ pub fn language() -> Option<String> {
     None
 }
 
-/// Opens the file at `path` with the program that the desktop uses for it. May wait until that program ends.
+/// Opens the file at `path` with the program that the desktop uses for it. May wait until that
+/// program ends.
 pub fn open_file(path: &Path) -> io::Result<()> {
     run_command(with_path(&mut open_command(), "", path)?)
 }
 
-/// Shows the file at `path` in the file manager, or opens its folder if files can't be selected there.
+/// Shows the file at `path` in the file manager, or opens its folder if files can't be selected
+/// there.
 pub fn show_in_folder(path: &Path) -> io::Result<()> {
     let folder = path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."));
     select_file(path).or_else(|_not_supported| open_file(folder))
@@ -80,7 +83,8 @@ fn open_command() -> Command {
     command
 }
 
-/// Adds `path` to `command` as an absolute path, so that it can't be taken for an option. `prefix` stands before it.
+/// Adds `path` to `command` as an absolute path, so that it can't be taken for an option. `prefix`
+/// stands before it.
 fn with_path<'a>(
     command: &'a mut Command,
     prefix: &str,
@@ -88,7 +92,8 @@ fn with_path<'a>(
 ) -> io::Result<&'a mut Command> {
     let mut argument = OsString::from(prefix);
     let path = std::path::absolute(path)?;
-    // Explorer splits at commas outside quotes, and Rust only quotes for spaces. A path can't contain a quote there.
+    // Explorer splits at commas outside quotes, and Rust only quotes for spaces. A path can't
+    // contain a quote there.
     #[cfg(windows)]
     {
         argument.extend(["\"".as_ref(), path.as_os_str(), "\"".as_ref()]);

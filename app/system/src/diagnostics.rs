@@ -1,8 +1,9 @@
 //! The diagnostic log, the panic hook and the report for support.
 //!
-//! **Invariant:** the log file and the report contain only numbers and texts that are compiled into the program. So they
-//! hold no answers, names, paths, addresses or secrets, whatever an event carries. Events of other crates never reach the
-//! file. Standard error shows events in full, and only if the user asks for that.
+//! **Invariant:** the log file and the report contain only numbers and texts that are compiled into
+//! the program. So they hold no answers, names, paths, addresses or secrets, whatever an event
+//! carries. Events of other crates never reach the file. Standard error shows events in full, and
+//! only if the user asks for that.
 
 mod log_file;
 mod redaction;
@@ -48,8 +49,8 @@ pub enum Verbosity {
     Verbose,
 }
 
-/// Installs the subscriber of events and the panic hook, once per process. `RUST_LOG` selects the events for standard
-/// error, and has no effect on the file.
+/// Installs the subscriber of events and the panic hook, once per process. `RUST_LOG` selects the
+/// events for standard error, and has no effect on the file.
 pub fn install(verbosity: Verbosity) {
     let own_events = |level: Level| Targets::new().with_target(OWN_CRATES, level);
     let (to_file, to_terminal) = match verbosity {
@@ -85,8 +86,8 @@ fn requested_events() -> Option<Targets> {
     parsed.inspect_err(|err| drop(writeln!(io::stderr(), "RUST_LOG is ignored: {err}"))).ok()
 }
 
-/// Keeps the log file in `data_dir`. Only the first call counts. Logging never creates the directory: events are
-/// dropped until it exists.
+/// Keeps the log file in `data_dir`. Only the first call counts. Logging never creates the
+/// directory: events are dropped until it exists.
 pub fn log_into(data_dir: &Path) {
     DATA_DIR.get_or_init(|| data_dir.to_owned());
 }
@@ -110,8 +111,8 @@ fn now() -> jiff::Timestamp {
     jiff::Timestamp::from_millisecond(clock::now().0.cast_signed()).unwrap_or_default()
 }
 
-/// Returns the report for support, in English: version, system, state of the workspaces, and the log. `checks` are the
-/// verdicts and subjects of `muster doctor`.
+/// Returns the report for support, in English: version, system, state of the workspaces, and the
+/// log. `checks` are the verdicts and subjects of `muster doctor`.
 pub fn support_report(
     data_dir: &Path,
     state: &NodeState,

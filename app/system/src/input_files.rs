@@ -1,7 +1,7 @@
 //! Reads files and folders that may come from strangers.
 //!
-//! **Invariant:** no call waits for a pipe or a device that the user didn't name, follows a link inside a folder, or
-//! reads more than its limit.
+//! **Invariant:** no call waits for a pipe or a device that the user didn't name, follows a link
+//! inside a folder, or reads more than its limit.
 
 use std::{
     borrow::Cow,
@@ -29,7 +29,8 @@ pub fn is_stream(path: &Path) -> bool {
     fs::metadata(path).is_ok_and(|it| !it.is_file() && !it.is_dir())
 }
 
-/// Returns whether the path is one that a shell user names on purpose, such as `/dev/stdin` or `<(command)`.
+/// Returns whether the path is one that a shell user names on purpose, such as `/dev/stdin` or
+/// `<(command)`.
 fn is_shell_stream(path: &Path) -> bool {
     let is_below = |folder: &str| path.starts_with(folder);
     (is_below("/dev") || is_below("/proc")) && !is_below("/dev/shm")
@@ -48,14 +49,15 @@ pub fn read_rest(file: File, bytes: &mut Vec<u8>, limit: u64) -> io::Result<()> 
     if metadata.is_file() && metadata.len() > limit {
         return Err(ErrorKind::FileTooLarge.into());
     }
-    // A pipe has no size, and a file can grow. One byte more than allowed shows that it is too large.
+    // A pipe has no size, and a file can grow. One byte more than allowed shows that it is too
+    // large.
     file.take(limit.saturating_add(1)).read_to_end(bytes)?;
     let is_within = u64::try_from(bytes.len()).is_ok_and(|it| it <= limit);
     if is_within { Ok(()) } else { Err(ErrorKind::FileTooLarge.into()) }
 }
 
-/// Decodes UTF-8, or the encoding that a byte order mark names: Windows PowerShell writes UTF-16. The mark is removed.
-/// Returns the text, and whether any bytes had to be replaced.
+/// Decodes UTF-8, or the encoding that a byte order mark names: Windows PowerShell writes UTF-16.
+/// The mark is removed. Returns the text, and whether any bytes had to be replaced.
 pub fn decode_text(bytes: &[u8]) -> (Cow<'_, str>, bool) {
     let (text, _, is_malformed) = encoding_rs::UTF_8.decode(bytes);
     (text, is_malformed)

@@ -1,7 +1,8 @@
-//! Files beside the program: the marker of portable mode with its data directory, and the licences of third-party code.
+//! Files beside the program: the marker of portable mode with its data directory, and the licences
+//! of third-party code.
 //!
-//! In portable mode, the program keeps all data beside itself, for example on a USB stick, and leaves none on the
-//! machine.
+//! In portable mode, the program keeps all data beside itself, for example on a USB stick, and
+//! leaves none on the machine.
 
 use std::{
     env, fs, io,
@@ -17,7 +18,8 @@ const PORTABLE_DATA: &str = "muster-data";
 const RESTARTED: &str = "MUSTER_PORTABLE";
 /// Variables for the folders of temporary files and of caches, such as those of graphics drivers.
 const TEMPORARY_FOLDERS: [&str; 4] = ["TMPDIR", "TMP", "TEMP", "XDG_CACHE_HOME"];
-/// Paths of the file with third-party licences, relative to the folder of the program: portable, Linux, macOS.
+/// Paths of the file with third-party licences, relative to the folder of the program: portable,
+/// Linux, macOS.
 const LICENCE_FILES: [&str; 3] =
     ["LICENCES.txt", "../share/muster/LICENCES.txt", "../Resources/LICENCES.txt"];
 
@@ -45,15 +47,16 @@ fn program_folder() -> Option<PathBuf> {
     env::current_exe().ok()?.parent().map(Path::to_owned)
 }
 
-/// Starts the program again in portable mode, with temporary files and caches in the data directory. Returns its exit
-/// code, or `None` if no restart is needed or possible.
+/// Starts the program again in portable mode, with temporary files and caches in the data
+/// directory. Returns its exit code, or `None` if no restart is needed or possible.
 pub fn restart_if_portable() -> Option<ExitCode> {
     let data_dir = portable_data_dir()?;
     if env::var_os(RESTARTED).is_some() {
         return None;
     }
     let temporary = data_dir.join("tmp");
-    // This fails on a write-protected stick. Work that needs a temporary file then fails too, instead of using the machine.
+    // This fails on a write-protected stick. Work that needs a temporary file then fails too,
+    // instead of using the machine.
     if let Err(err) = fs::create_dir_all(&temporary) {
         tracing::info!(%err, "there is no folder for temporary files");
     }

@@ -1,7 +1,8 @@
-//! The keychain of the operating system. It keeps the passphrase of a workspace's key file for the logged-in user.
+//! The keychain of the operating system. It keeps the passphrase of a workspace's key file for the
+//! logged-in user.
 //!
-//! **Invariant:** no call waits without a time limit, and no key file is locked with a passphrase that the
-//! keychain can't return.
+//! **Invariant:** no call waits without a time limit, and no key file is locked with a passphrase
+//! that the keychain can't return.
 
 use std::{path::Path, sync::mpsc, thread, time::Duration};
 
@@ -49,10 +50,11 @@ pub enum KeychainError {
     Node(#[from] CommandError),
 }
 
-/// Protects the key file of `workspace` in `data_dir` with a passphrase in the keychain. On error the file is unchanged.
-/// Blocks while the keychain waits for the user.
+/// Protects the key file of `workspace` in `data_dir` with a passphrase in the keychain. On error
+/// the file is unchanged. Blocks while the keychain waits for the user.
 ///
-/// Only success counts as [`KeyProtection`](node::state::SafetyStep::KeyProtection), so the next start tries again.
+/// Only success counts as [`KeyProtection`](node::state::SafetyStep::KeyProtection), so the next
+/// start tries again.
 pub async fn protect(
     node: &NodeHandle,
     data_dir: &Path,
@@ -62,11 +64,13 @@ pub async fn protect(
         let reason = "in portable mode Muster leaves nothing on this machine";
         return Err(KeychainError::Unavailable(reason.to_owned()));
     }
-    // Without the lock, two processes could each store a passphrase, and the file could get the overwritten one.
+    // Without the lock, two processes could each store a passphrase, and the file could get the
+    // overwritten one.
     let lock = FileLock::try_take(&node::workspace_folder(data_dir, workspace).join(LOCK_FILE));
     let busy = || KeychainError::Unavailable("another Muster program is using it".to_owned());
     let _lock = lock.map_err(CommandError::from)?.ok_or_else(busy)?;
-    // A stored passphrase is never replaced: another data folder with this workspace may depend on it.
+    // A stored passphrase is never replaced: another data folder with this workspace may depend on
+    // it.
     let passphrase = match read_passphrase(workspace)? {
         Some(stored) => stored,
         None => make_passphrase(workspace)?,
@@ -74,7 +78,8 @@ pub async fn protect(
     Ok(node.protect_by_keychain(workspace, passphrase).await?)
 }
 
-/// Makes a random passphrase, stores it in the keychain for `workspace`, reads it back, and returns it.
+/// Makes a random passphrase, stores it in the keychain for `workspace`, reads it back, and returns
+/// it.
 fn make_passphrase(workspace: WorkspaceId) -> Result<Passphrase, KeychainError> {
     let mut bytes = Zeroizing::new([0; 32]);
     randomness::fill_random(&mut *bytes)?;
@@ -102,9 +107,11 @@ pub fn check_access() -> Result<(), KeychainError> {
     read_passphrase(unused).map(drop)
 }
 
-/// Unlocks the workspaces that have their passphrase in the keychain, and returns whether that worked for all.
+/// Unlocks the workspaces that have their passphrase in the keychain, and returns whether that
+/// worked for all.
 ///
-/// Without such a workspace the keychain isn't touched. Blocks while the keychain waits for the user.
+/// Without such a workspace the keychain isn't touched. Blocks while the keychain waits for the
+/// user.
 pub async fn open_locked(node: &NodeHandle) -> bool {
     let node_state = node.watch_state().borrow().clone();
     let waiting = node_state.unopened.iter().filter(|it| it.needs_keychain);
@@ -126,8 +133,8 @@ pub async fn open_locked(node: &NodeHandle) -> bool {
     has_opened_all
 }
 
-/// Sends `request` to the keychain and waits for the reply, at most for [`TIMEOUT`]. The request runs on a thread of
-/// its own, because the keychain may wait for the user, or for ever.
+/// Sends `request` to the keychain and waits for the reply, at most for [`TIMEOUT`]. The request
+/// runs on a thread of its own, because the keychain may wait for the user, or for ever.
 fn call_keychain<T: Send + 'static>(
     workspace: WorkspaceId,
     request: impl FnOnce(&Entry) -> keyring_core::Result<T> + Send + 'static,

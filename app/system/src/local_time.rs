@@ -15,8 +15,8 @@ pub fn today() -> Date {
     local_day(clock::now())
 }
 
-/// Returns the day on which the evidence of `review` is judged, in the user's time zone. The model uses the day in UTC,
-/// so that every device gets the same result.
+/// Returns the day on which the evidence of `review` is judged, in the user's time zone. The model
+/// uses the day in UTC, so that every device gets the same result.
 pub fn judged_on(review: &Review) -> Date {
     if let Some(date) = review.date {
         return date.day;
@@ -29,7 +29,8 @@ pub fn judged_on(review: &Review) -> Date {
     judged_in(&TimeZone::system(), review.as_of, moments)
 }
 
-/// Returns the moment at which the user's clock shows `time` (hour, minute, second) on `day`; `None` if it is no time.
+/// Returns the moment at which the user's clock shows `time` (hour, minute, second) on `day`;
+/// `None` if it is no time.
 pub fn moment_on(day: Date, time: [i8; 3]) -> Option<Timestamp> {
     let (year, month, day) = day.parts();
     let year = year.try_into().ok()?;
@@ -48,8 +49,8 @@ pub fn parse_moment(text: &str) -> Option<Timestamp> {
     u64::try_from(moment.as_millisecond()).ok().map(Timestamp)
 }
 
-/// Returns the day of the last answer that counts, if that is after [`judged_on`]. A review that was given its date,
-/// such as an imported one, has none.
+/// Returns the day of the last answer that counts, if that is after [`judged_on`]. A review that
+/// was given its date, such as an imported one, has none.
 pub fn late_answer_day(review: &Review) -> Option<Date> {
     if review.date.is_some() {
         return None;
@@ -87,8 +88,8 @@ fn day_in(zone: &TimeZone, at: Timestamp) -> Date {
     local.unwrap_or_else(|| at.date())
 }
 
-/// Converts the UTC day `as_of` to a day in `zone`. A UTC day overlaps two local days, so the last of `moments` that
-/// falls on `as_of` decides.
+/// Converts the UTC day `as_of` to a day in `zone`. A UTC day overlaps two local days, so the last
+/// of `moments` that falls on `as_of` decides.
 fn judged_in(zone: &TimeZone, as_of: Date, moments: impl Iterator<Item = Timestamp>) -> Date {
     let last = moments.filter(|it| it.date() == as_of).max();
     last.map_or(as_of, |it| day_in(zone, it))

@@ -1,7 +1,7 @@
 //! The settings file with which an IT department restricts Muster for all users of a computer.
 //!
-//! **Invariant:** the file replaces no consent. One that can't be read allows no relay and no sync in the background.
-//! `assets/guides/en/it.md` describes it for administrators.
+//! **Invariant:** the file replaces no consent. One that can't be read allows no relay and no sync
+//! in the background. `assets/guides/en/it.md` describes it for administrators.
 
 use std::{
     env, io,
@@ -17,7 +17,8 @@ use serde::Deserialize;
 
 use crate::input_files;
 
-/// Variable that names a file to try out. It counts only on a computer that has none, so it can't lift a restriction.
+/// Variable that names a file to try out. It counts only on a computer that has none, so it can't
+/// lift a restriction.
 const TRIAL_VARIABLE: &str = "MUSTER_SETTINGS";
 /// Size of the largest file that is read, in bytes.
 const MAX_LENGTH: u64 = 64 * 1024;
@@ -52,7 +53,8 @@ pub enum SettingsFile {
     },
 }
 
-/// The content of the file. A misspelt key is an error, because ignoring it would lift a restriction.
+/// The content of the file. A misspelt key is an error, because ignoring it would lift a
+/// restriction.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Content {
@@ -129,7 +131,8 @@ impl MachineSettings {
     }
 }
 
-/// Returns the address at which people get Muster: that of their IT department, or else the project's releases.
+/// Returns the address at which people get Muster: that of their IT department, or else the
+/// project's releases.
 pub fn download_address() -> Option<String> {
     let repository = env!("CARGO_PKG_REPOSITORY").trim_end_matches('/');
     let releases = (!repository.is_empty()).then(|| format!("{repository}/releases"));
@@ -180,8 +183,8 @@ fn usual_path() -> Option<PathBuf> {
     Some(Path::new(folder).join("settings.toml"))
 }
 
-/// Returns the path in `Program Files`. `ProgramData` won't do, because any user can create files there. The folder comes
-/// from the registry, because any user can set a variable.
+/// Returns the path in `Program Files`. `ProgramData` won't do, because any user can create files
+/// there. The folder comes from the registry, because any user can set a variable.
 #[cfg(windows)]
 fn usual_path() -> Option<PathBuf> {
     let key = windows_registry::LOCAL_MACHINE.open(r"SOFTWARE\Microsoft\Windows\CurrentVersion");

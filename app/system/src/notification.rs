@@ -16,8 +16,8 @@ pub struct NotificationText {
     pub action: String,
 }
 
-/// Shows a notification, and blocks until the desktop has accepted it. `on_click` is called later on another thread, if
-/// the system reports clicks.
+/// Shows a notification, and blocks until the desktop has accepted it. `on_click` is called later
+/// on another thread, if the system reports clicks.
 ///
 /// # Errors
 ///
@@ -52,7 +52,8 @@ fn prepare(text: &NotificationText) -> Notification {
         .finalize()
 }
 
-/// Windows shows notifications only under a registered name, so this registers Muster for the user first.
+/// Windows shows notifications only under a registered name, so this registers Muster for the user
+/// first.
 #[cfg(windows)]
 fn prepare(text: &NotificationText) -> Notification {
     const APP_ID: &str = "Muster";
@@ -87,7 +88,8 @@ fn is_clicked(handle: notify_rust::NotificationHandle) -> bool {
     waited.is_ok() && is_clicked
 }
 
-/// macOS reports clicks only to a process with an event loop. Dropping the handle sends the notification.
+/// macOS reports clicks only to a process with an event loop. Dropping the handle sends the
+/// notification.
 #[cfg(target_os = "macos")]
 fn is_clicked(_handle: notify_rust::NotificationHandle) -> bool {
     false

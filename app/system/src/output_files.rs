@@ -1,6 +1,7 @@
 //! Writes the files that users and other programs get.
 //!
-//! **Invariant:** a file appears whole or not at all, only its owner can read it, and it was read back.
+//! **Invariant:** a file appears whole or not at all, only its owner can read it, and it was read
+//! back.
 
 use std::{
     fs,
@@ -30,8 +31,8 @@ impl From<bool> for Overwrite {
     }
 }
 
-/// Writes to a path that the user has named. A symbolic link is followed, so that it is kept. Pipes and devices are
-/// written directly.
+/// Writes to a path that the user has named. A symbolic link is followed, so that it is kept. Pipes
+/// and devices are written directly.
 ///
 /// # Errors
 ///
@@ -78,8 +79,8 @@ fn read_back(path: &Path, bytes: &[u8]) -> io::Result<()> {
     }
 }
 
-/// Marks the file at `path` as coming from another computer, so that Office opens it in Protected View and the system
-/// asks before running it. Linux has no such mark, nor have some file systems.
+/// Marks the file at `path` as coming from another computer, so that Office opens it in Protected
+/// View and the system asks before running it. Linux has no such mark, nor have some file systems.
 pub fn mark_as_foreign(path: &Path) {
     let marked = if cfg!(windows) {
         let mut stream = path.as_os_str().to_owned();
@@ -97,7 +98,8 @@ pub fn mark_as_foreign(path: &Path) {
     }
 }
 
-/// Returns a name like `name` that a file can have on every system. A long one is shortened before its extension.
+/// Returns a name like `name` that a file can have on every system. A long one is shortened before
+/// its extension.
 pub fn portable_name(name: &str) -> String {
     let clean = |part: &str| -> String {
         let replace = |it: char| if it.is_alphanumeric() || ".-_".contains(it) { it } else { '-' };

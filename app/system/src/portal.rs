@@ -1,8 +1,8 @@
-//! Requests to the Linux desktop over the session bus: colour scheme, file dialogs, and showing a file in its
-//! folder.
+//! Requests to the Linux desktop over the session bus: colour scheme, file dialogs, and showing a
+//! file in its folder.
 //!
-//! The colour scheme is read once and then followed by a thread. Without a portal or a preference the window
-//! is light.
+//! The colour scheme is read once and then followed by a thread. Without a portal or a preference
+//! the window is light.
 
 use std::{os::unix::ffi::OsStrExt as _, path::Path, thread, time::Duration};
 
@@ -37,7 +37,8 @@ pub enum Theme {
     Dark,
 }
 
-/// Calls `apply` with the desktop's theme and each later change, on a thread of its own, until the program ends.
+/// Calls `apply` with the desktop's theme and each later change, on a thread of its own, until the
+/// program ends.
 pub fn follow_theme(apply: impl Fn(Theme) + Send + 'static) {
     let work = move || {
         if let Err(err) = follow_changes(&apply) {
@@ -107,8 +108,8 @@ fn file_address(path: &Path) -> String {
     format!("file://{escaped}")
 }
 
-/// Reads the value of `color-scheme`: 1 is dark, 2 is light, 0 is no preference. The older call wraps the value once
-/// more.
+/// Reads the value of `color-scheme`: 1 is dark, 2 is light, 0 is no preference. The older call
+/// wraps the value once more.
 fn parse_theme(value: &Value<'_>) -> Theme {
     let mut value = value;
     while let Value::Value(inner) = value {

@@ -1,11 +1,13 @@
-//! Signals that ask the program to end. Systems other than Unix end it without calling anything here.
+//! Signals that ask the program to end. Systems other than Unix end it without calling anything
+//! here.
 
 /// Calls `end` at the first signal. The second one ends the program immediately.
 pub fn on_end(end: impl FnOnce() + Send + 'static) -> std::io::Result<()> {
     listen(|_signal| end())
 }
 
-/// Calls `clean_up` at the first signal, and then lets the signal end the program. The second one ends it immediately.
+/// Calls `clean_up` at the first signal, and then lets the signal end the program. The second one
+/// ends it immediately.
 pub fn before_end(clean_up: impl FnOnce() + Send + 'static) -> std::io::Result<()> {
     listen(|signal| {
         let finish = move || {

@@ -8,7 +8,8 @@ use std::{
 /// Maximum number of successive links.
 const MAX_LINKS: usize = 40;
 
-/// Returns the target of `path`, which doesn't have to exist. A path that isn't a link is returned unchanged.
+/// Returns the target of `path`, which doesn't have to exist. A path that isn't a link is returned
+/// unchanged.
 ///
 /// # Errors
 ///

@@ -1,4 +1,5 @@
-//! Answer: the user answers their questions, by mouse or keyboard. A level is saved immediately, text after a pause.
+//! Answer: the user answers their questions, by mouse or keyboard. A level is saved immediately,
+//! text after a pause.
 
 mod attached;
 mod changes;
@@ -167,7 +168,8 @@ fn update_state(
     state.forget_day_request(question.map(|it| it.card));
 }
 
-/// Saves input whose [`SaveTrigger`] has occurred. If other input waits for a pause in typing, schedules a repaint.
+/// Saves input whose [`SaveTrigger`] has occurred. If other input waits for a pause in typing,
+/// schedules a repaint.
 fn save_due_input(ctx: &egui::Context, cx: &mut PageContext<'_, AnswerPageState>, now: f64) {
     save_typed(cx, now, |_, it| match it.save_trigger {
         SaveTrigger::NextFrame => true,
@@ -201,7 +203,8 @@ fn cached_page(
         pending: context.pending.clone(),
         hidden_question: hidden_question.cloned(),
     };
-    // The plain model is computed first. If its filter hides the current question, a second model includes it.
+    // The plain model is computed first. If its filter hides the current question, a second model
+    // includes it.
     let page = state
         .page
         .get_or_compute(synced, key(None), || AnswerPage::new(context, filter, flagged, None));
@@ -244,7 +247,8 @@ pub fn save_and_leave(cx: &mut PageContext<'_, AnswerPageState>) {
         cx.effects.push(Effect::ShowQuestion(None));
     }
     if !state.typed.is_empty() {
-        // The time only delays `confirm_saved` until a later frame, and that runs only while Answer is shown.
+        // The time only delays `confirm_saved` until a later frame, and that runs only while Answer
+        // is shown.
         let now = 0.0;
         save_typed(cx, now, |_, it| it.save_trigger != SaveTrigger::FurtherInput);
         cx.page_state.forget_saved_input(None);
@@ -269,7 +273,8 @@ fn draw_empty_page(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, sente
     layout::empty(ui, icon::LIST_CHECKS, sentence, None);
 }
 
-/// Returns the requested question; else one with unsaved input, the first unanswered one, or the first one.
+/// Returns the requested question; else one with unsaved input, the first unanswered one, or the
+/// first one.
 fn current_question(
     context: &AnswerContext<'_>,
     requested: Option<&NodeId>,
@@ -377,8 +382,8 @@ fn save_note(cx: &mut PageContext<'_, AnswerPageState>, place: &AnswerPlace, now
     cx.commit_in(workspace, &WriteNote { review, guest, question, text });
 }
 
-/// Saves typed input for which `is_due` returns true, if it is valid. Waits while a file is being attached, because
-/// that changes the same answer.
+/// Saves typed input for which `is_due` returns true, if it is valid. Waits while a file is being
+/// attached, because that changes the same answer.
 fn save_typed(
     cx: &mut PageContext<'_, AnswerPageState>,
     now: f64,

@@ -1,10 +1,11 @@
-//! The window. In each frame, [`App::logic`] polls the node and performs the effects of the last frame, then
-//! [`App::ui`] draws and collects new effects.
+//! The window. In each frame, [`App::logic`] polls the node and performs the effects of the last
+//! frame, then [`App::ui`] draws and collects new effects.
 //!
-//! An [`Effect`] is an action that the user requested. [`ShellState`] holds the unsaved input of the pages.
+//! An [`Effect`] is an action that the user requested. [`ShellState`] holds the unsaved input of
+//! the pages.
 //!
-//! **Invariant:** drawing changes only page state; every other change is an effect. A frame is requested only when
-//! something changed, a message expires or relative times need an update.
+//! **Invariant:** drawing changes only page state; every other change is an effect. A frame is
+//! requested only when something changed, a message expires or relative times need an update.
 
 mod background;
 mod closing;
@@ -83,7 +84,8 @@ pub struct App {
     palette_input: PaletteInput,
     effects: Effects,
     input: InputQueue,
-    /// Whether key events are held back for one frame, so that this frame can show the effect of the previous keys.
+    /// Whether key events are held back for one frame, so that this frame can show the effect of
+    /// the previous keys.
     holds_keys: bool,
     /// Whether a frame was drawn since the last input.
     is_drawn: bool,
@@ -121,8 +123,8 @@ impl std::fmt::Debug for App {
 }
 
 impl App {
-    /// Creates the window of the node behind `bridge`. Without `settings_file`, settings last until the window is
-    /// closed.
+    /// Creates the window of the node behind `bridge`. Without `settings_file`, settings last until
+    /// the window is closed.
     pub fn new(bridge: Box<dyn NodeBridge>, settings_file: Option<PathBuf>) -> Self {
         Self::with_system_locale(SystemLocale::default(), bridge, settings_file)
     }
@@ -223,7 +225,8 @@ impl App {
         self.effects.push(effect);
     }
 
-    /// Returns whether no request, job or first reading of a folder is under way. A file dialog counts as a job.
+    /// Returns whether no request, job or first reading of a folder is under way. A file dialog
+    /// counts as a job.
     pub fn is_idle(&self, ctx: &egui::Context) -> bool {
         let joined = self.node_state.workspaces.values().filter(|it| it.sync.joining.is_none());
         let mut folders = joined.flat_map(|it| &it.sync.folders);
@@ -239,16 +242,18 @@ impl App {
         self.frames
     }
 
-    /// Keeps in `input` only the events that this frame can handle, and queues the others for later frames, in order.
+    /// Keeps in `input` only the events that this frame can handle, and queues the others for later
+    /// frames, in order.
     ///
-    /// If the display is late or the window is covered, eframe calls this several times before a frame is drawn. Each
-    /// call gets the events that the last one left in `input`, followed by new ones.
+    /// If the display is late or the window is covered, eframe calls this several times before a
+    /// frame is drawn. Each call gets the events that the last one left in `input`, followed by new
+    /// ones.
     pub fn receive(&mut self, ctx: &egui::Context, input: &mut egui::RawInput) {
         if std::mem::take(&mut self.is_drawn) {
             let will_change_view = self.page_state.answer.has_requested_field()
                 || self.effects.iter().any(|it| !matches!(it, Effect::Commit(_)));
-            // Keys are never held back for two frames in a row. Otherwise a page that pushes an effect in every frame
-            // would never get any.
+            // Keys are never held back for two frames in a row. Otherwise a page that pushes an
+            // effect in every frame would never get any.
             self.holds_keys = will_change_view && !self.holds_keys;
         }
         // An answer saved now would lose the file that is being attached to it.
@@ -492,8 +497,8 @@ impl App {
                 self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
             }
             NodeEvent::Relay { workspace, status } => {
-                // An offline computer resolves no names. That is ordinary, so the status line is enough.
-                // So it is for a restriction, which would otherwise warn at every start.
+                // An offline computer resolves no names. That is ordinary, so the status line is
+                // enough. So it is for a restriction, which would otherwise warn at every start.
                 let problem = status
                     .problem()
                     .filter(|it| !matches!(it, RelayProblem::Name | RelayProblem::Forbidden));

@@ -1,7 +1,7 @@
 //! Connects the window to the node, which runs on a thread of its own.
 //!
-//! **Invariant:** no frame waits for disk or network. Requests and replies pass through bounded queues, and the node
-//! wakes the window only when something changed.
+//! **Invariant:** no frame waits for disk or network. Requests and replies pass through bounded
+//! queues, and the node wakes the window only when something changed.
 
 mod call;
 pub mod requests;
@@ -30,8 +30,8 @@ pub use self::call::{AnyCall, Call, Delivery, Request, RequestContext, RunningCa
 
 /// Interface between the window and a node. The real one is [`NodeThread`]; tests bring their own.
 pub trait NodeBridge {
-    /// Hands the replies that have arrived to their tasks, and returns the current state of the node. That state
-    /// contains the changes of those requests: undo needs that.
+    /// Hands the replies that have arrived to their tasks, and returns the current state of the
+    /// node. That state contains the changes of those requests: undo needs that.
     fn poll(&mut self) -> Arc<NodeState>;
     /// Sends a request. Its task ends in a later call of [`NodeBridge::poll`].
     fn send(&mut self, call: Box<dyn AnyCall>);
@@ -172,8 +172,8 @@ fn report_start(sender: &std::sync::mpsc::SyncSender<StartResult>, result: Start
     }
 }
 
-/// Handles requests until the window is closed. Changes are made one after the other, in the order of their requests.
-/// Each other request has its own task, so that a long exchange delays nothing.
+/// Handles requests until the window is closed. Changes are made one after the other, in the order
+/// of their requests. Each other request has its own task, so that a long exchange delays nothing.
 ///
 /// All requested changes and unsaved texts are on disk once this returns.
 async fn serve_requests(
@@ -222,7 +222,8 @@ async fn serve_requests(
     while tasks.join_next().await.is_some() {}
 }
 
-/// Writes unsaved texts until the window is closed. Only the latest text of each workspace is written.
+/// Writes unsaved texts until the window is closed. Only the latest text of each workspace is
+/// written.
 async fn store_unsaved_texts(handle: NodeHandle, mut unsaved_texts: watch::Receiver<LatestTexts>) {
     let mut stored = LatestTexts::new();
     while unsaved_texts.changed().await.is_ok() {
@@ -321,7 +322,8 @@ impl NodeBridge for NodeThread {
     fn stop(&mut self) {
         self.calls = None;
         self.unsaved_texts = None;
-        // Nothing reads replies any more. Closing their queue keeps the node from blocking when it is full.
+        // Nothing reads replies any more. Closing their queue keeps the node from blocking when it
+        // is full.
         self.replies.close();
         if let Some(thread) = self.thread.take()
             && thread.join().is_err()
@@ -351,7 +353,8 @@ mod tests {
     };
     use crate::task::Task;
 
-    /// Starts a node in an empty folder. The receiver gets a message whenever the node wakes the window.
+    /// Starts a node in an empty folder. The receiver gets a message whenever the node wakes the
+    /// window.
     fn start_node(data_dir: &Path) -> (NodeThread, Receiver<()>) {
         let (wake_sender, woken) = sync_channel(64);
         let options = NodeOptions {
@@ -374,7 +377,8 @@ mod tests {
         task
     }
 
-    /// Waits for the reply, polling only when woken, as the window does. Returns it with the state of that moment.
+    /// Waits for the reply, polling only when woken, as the window does. Returns it with the state
+    /// of that moment.
     fn wait_for_reply<T>(
         node: &mut NodeThread,
         woken: &Receiver<()>,

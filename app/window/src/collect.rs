@@ -1,5 +1,6 @@
-//! Collect: the one table of people, with the way in which each answers, their dimensions, their state and their next
-//! step. Every command about a person is in their row, and their devices unfold from it.
+//! Collect: the one table of people, with the way in which each answers, their dimensions, their
+//! state and their next step. Every command about a person is in their row, and their devices
+//! unfold from it.
 
 pub mod action;
 pub(crate) mod add;
@@ -80,7 +81,8 @@ pub struct CollectState {
     page: PageMemo<(ReviewId, u64, u64), CollectPage>,
 }
 
-/// The requests to guests. They aren't part of the snapshot, so they are read again whenever it changes.
+/// The requests to guests. They aren't part of the snapshot, so they are read again whenever it
+/// changes.
 #[derive(Debug, Default)]
 struct KnownRequests {
     book: Option<Arc<RequestBook>>,
@@ -199,7 +201,8 @@ fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &Collect
     if let Some(advice) = silence.describe_silent(review) {
         text::muted(ui, &format!("{}. {}", advice.headline, advice.remedy));
     }
-    // An estimate isn't signed. Adding people continues it, and the notice above the table does for a team.
+    // An estimate isn't signed. Adding people continues it, and the notice above the table does for
+    // a team.
     if review.state == ReviewState::Open
         && !synced.workspace.is_first_estimate(review)
         && let Err(refused) = synced.workspace.may(Permission::CloseReview(review.id))
@@ -285,7 +288,8 @@ fn draw_header(
                 }
             });
         }
-        // A person who works alone has come to this page to add others, whatever is next in their review.
+        // A person who works alone has come to this page to add others, whatever is next in their
+        // review.
         let step_label =
             if is_alone && cx.review().is_some() { None } else { next_step::label(cx) };
         for offer in page.buttons.iter().filter(|it| Some(&it.label) != step_label.as_ref()) {

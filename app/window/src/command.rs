@@ -1,4 +1,5 @@
-//! Commands of the window. The command palette, shortcuts, tooltips and the list of keys are made from them.
+//! Commands of the window. The command palette, shortcuts, tooltips and the list of keys are made
+//! from them.
 //!
 //! Pages push an [`Effect`], and `app` performs it.
 
@@ -53,7 +54,8 @@ pub enum Effect {
     ReportFailure(Task<()>),
     /// Runs a command of the window.
     Run(WindowCommand),
-    /// Goes to a page unconditionally. In contrast, [`WindowCommand::Go`] first checks whether the page is disabled.
+    /// Goes to a page unconditionally. In contrast, [`WindowCommand::Go`] first checks whether the
+    /// page is disabled.
     Go(Screen),
     /// Opens a dialog or a place on another page.
     Route(Route),
@@ -71,11 +73,13 @@ pub enum Effect {
     Copy(String, &'static str),
     /// Shows a message with a headline and a remedy.
     ShowMessage(ToastKind, String, String),
-    /// Shows a headline and a sentence about the change before it, with a button that undoes the change.
+    /// Shows a headline and a sentence about the change before it, with a button that undoes the
+    /// change.
     ShowUndoable(String, String),
     /// Lets Undo take back a change that was saved by a request of its own.
     RecordUndo(UndoStep),
-    /// Shows a message with a headline and a remedy about the file that was saved at this path, and offers to open it.
+    /// Shows a message with a headline and a remedy about the file that was saved at this path, and
+    /// offers to open it.
     ShowSavedFile(PathBuf, String, String),
     /// Opens a file in the program that the desktop uses for it.
     OpenFile(PathBuf),
@@ -92,7 +96,8 @@ pub enum Effect {
 }
 
 impl Effect {
-    /// Returns whether the effect is still performed when the window closes, because it may store something.
+    /// Returns whether the effect is still performed when the window closes, because it may store
+    /// something.
     pub fn is_saved_before_closing(&self) -> bool {
         matches!(
             self,

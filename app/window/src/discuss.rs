@@ -1,4 +1,5 @@
-//! Discuss: the questions that are worth a talk, one at a time, with the people on the levels that they chose.
+//! Discuss: the questions that are worth a talk, one at a time, with the people on the levels that
+//! they chose.
 //!
 //! Further tabs show all questions, the checks and the answers in words.
 //!
@@ -50,7 +51,8 @@ pub struct DiscussState {
     pub(crate) checks: checks::ChecksState,
     forms: BTreeMap<AgreePlace, AgreementForm>,
     comments: BTreeMap<AgreePlace, String>,
-    /// Whether the field for the reason gets the focus, because the choice that was just made needs one.
+    /// Whether the field for the reason gets the focus, because the choice that was just made needs
+    /// one.
     asks_for_reason: bool,
     /// Whether all answers and the comments are shown below the levels.
     shows_details: bool,
@@ -58,10 +60,11 @@ pub struct DiscussState {
     agenda: PageMemo<(ReviewId, Option<NodeId>), Agenda>,
     card: PageMemo<(ReviewId, NodeId, NameDisplay), Option<AgreeCard>>,
     scroll: QuestionScroll,
-    /// Order of the questions when the page was opened. It stays until the page is left, so that a recorded agreed
-    /// answer doesn't move its question.
+    /// Order of the questions when the page was opened. It stays until the page is left, so that a
+    /// recorded agreed answer doesn't move its question.
     order: Option<(ReviewId, Vec<NodeId>)>,
-    /// The question that another page showed last. Discuss doesn't begin with it, because nobody asked for it here.
+    /// The question that another page showed last. Discuss doesn't begin with it, because nobody
+    /// asked for it here.
     left_over: Option<NodeId>,
 }
 
@@ -79,7 +82,8 @@ pub(crate) enum DiscussTab {
 type ByQuestion<T> = Vec<(ReviewId, NodeId, T)>;
 
 impl DiscussState {
-    /// Returns to the first tab and forgets the order of the questions, because another page shows `question`.
+    /// Returns to the first tab and forgets the order of the questions, because another page shows
+    /// `question`.
     pub fn leave(&mut self, question: Option<&NodeId>) {
         if self.order.take().is_some() {
             self.agenda = PageMemo::default();
@@ -88,7 +92,8 @@ impl DiscussState {
         self.left_over = question.cloned();
     }
 
-    /// Returns the agreed answers and comments of `workspace` that were entered and aren't recorded yet.
+    /// Returns the agreed answers and comments of `workspace` that were entered and aren't recorded
+    /// yet.
     pub fn unsaved(
         &self,
         workspace: WorkspaceId,

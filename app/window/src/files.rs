@@ -1,4 +1,5 @@
-//! File dialogs, and reading and writing of files. All of it runs on background threads, so that no frame waits for it.
+//! File dialogs, and reading and writing of files. All of it runs on background threads, so that no
+//! frame waits for it.
 
 mod chooser;
 
@@ -90,8 +91,8 @@ pub fn choose_new_file(ctx: &Context, name: &str) -> Task<PathBuf, String> {
     Task::spawn(ctx.clone(), move || wait_for_path().map(Ok))
 }
 
-/// Lets the user choose where to save a file, then makes its content and writes it. `make` also returns a value for the
-/// caller.
+/// Lets the user choose where to save a file, then makes its content and writes it. `make` also
+/// returns a value for the caller.
 pub fn save_with<T: Send + 'static>(
     ctx: &Context,
     name: &str,
@@ -132,7 +133,8 @@ pub fn save_checked(
     })
 }
 
-/// Writes a file completely or not at all, and checks it by reading it again. Only the current user can read it.
+/// Writes a file completely or not at all, and checks it by reading it again. Only the current user
+/// can read it.
 pub fn write_file(path: &Path, bytes: &[u8]) -> Result<PathBuf, String> {
     let target = muster_system::symlink::resolve_links(path);
     let written = target.and_then(|it| output_files::write_file(&it, bytes));
@@ -161,7 +163,8 @@ pub fn can_open(path: &Path) -> bool {
     FileKind::of(path).is_none()
 }
 
-/// Returns whether `name` is the name of a document. Other files could be programs, and are never opened.
+/// Returns whether `name` is the name of a document. Other files could be programs, and are never
+/// opened.
 pub fn is_document(name: &str) -> bool {
     // Not translated: file extensions.
     let documents = [
@@ -268,8 +271,8 @@ pub fn read_within(path: &Path, limit: u64) -> Result<FileContent, String> {
     read_checked(path, limit, |_first| Ok(()))
 }
 
-/// Reads a file of at most `limit` bytes, if `check` accepts its first 64 bytes. This way a large file of the wrong
-/// type is never read completely.
+/// Reads a file of at most `limit` bytes, if `check` accepts its first 64 bytes. This way a large
+/// file of the wrong type is never read completely.
 pub fn read_checked(
     path: &Path,
     limit: u64,

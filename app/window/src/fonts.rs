@@ -1,7 +1,7 @@
 //! Fonts of the computer for characters that the shipped fonts lack.
 //!
-//! A missing or unreadable font never stops the window: the text is kept and drawn as boxes, and a notice
-//! explains it.
+//! A missing or unreadable font never stops the window: the text is kept and drawn as boxes, and a
+//! notice explains it.
 
 use std::{
     panic::{AssertUnwindSafe, catch_unwind},

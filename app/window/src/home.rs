@@ -1,4 +1,5 @@
-//! Home: the next step of each site, everything that is due, a row for each workspace or site on this device, and those that can't be opened.
+//! Home: the next step of each site, everything that is due, a row for each workspace or site on
+//! this device, and those that can't be opened.
 
 pub mod data;
 mod due;

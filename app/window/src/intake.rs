@@ -1,4 +1,5 @@
-//! Intake: the previews of replies and of tables from other tools, before their answers are recorded.
+//! Intake: the previews of replies and of tables from other tools, before their answers are
+//! recorded.
 
 pub mod answer_table;
 pub mod replies;

@@ -1,4 +1,5 @@
-//! Opens the window: starts the node and the renderer, and returns a clear error if there is no display.
+//! Opens the window: starts the node and the renderer, and returns a clear error if there is no
+//! display.
 
 pub mod answer;
 pub mod app;
@@ -51,14 +52,16 @@ use self::{
 
 /// Icon of the window. On Wayland the desktop takes it from the desktop entry.
 const ICON: &[u8] = include_bytes!("../../../assets/desktop/muster-128.png");
-/// Size of the window at the first start, and the height that title bar and task bar take beside it.
+/// Size of the window at the first start, and the height that title bar and task bar take beside
+/// it.
 const FIRST_SIZE: (f32, f32) = (1180.0, 780.0);
 const BARS_HEIGHT: f32 = 80.0;
 /// Name of the settings file in the data directory.
 pub const SETTINGS_FILE: &str = "window.json";
 /// Name of the file that a window locks while it is open on the data directory.
 const LOCK_FILE: &str = "window.lock";
-/// Name of the file that exists while a window is open. A file left from the last session means that Muster crashed.
+/// Name of the file that exists while a window is open. A file left from the last session means
+/// that Muster crashed.
 const OPEN_MARK_FILE: &str = "window.open";
 
 /// The window could not be opened.
@@ -104,8 +107,8 @@ pub struct WindowOptions {
     pub count_frames: bool,
 }
 
-/// Opens the window and returns when it was closed. If there is a file to open and another window is already open,
-/// passes the file to that window and returns immediately.
+/// Opens the window and returns when it was closed. If there is a file to open and another window
+/// is already open, passes the file to that window and returns immediately.
 pub fn open_window(options: &WindowOptions) -> Result<(), WindowError> {
     check_display()?;
     let egui_context: Arc<OnceLock<egui::Context>> = Arc::default();
@@ -170,7 +173,8 @@ fn mark_closed(data_dir: &Path) {
     }
 }
 
-/// Locks the data directory for this window. Without the lock the window is read-only; the error is the reason.
+/// Locks the data directory for this window. Without the lock the window is read-only; the error is
+/// the reason.
 fn lock_data_dir(data_dir: &Path) -> Result<FileLock, String> {
     if let Err(err) = std::fs::create_dir_all(data_dir) {
         let folder = data_dir.display();
@@ -188,7 +192,8 @@ fn lock_data_dir(data_dir: &Path) -> Result<FileLock, String> {
     }
 }
 
-/// Runs the window until it is closed. If `read_only` gives a reason, the window is read-only and shows it.
+/// Runs the window until it is closed. If `read_only` gives a reason, the window is read-only and
+/// shows it.
 fn run_eframe(
     bridge: Box<dyn NodeBridge>,
     options: &WindowOptions,
@@ -223,7 +228,8 @@ fn run_eframe(
         eframe::run_native("Muster", options, Box::new(&create_window))
     };
     let result = run(eframe::Renderer::Glow);
-    // Virtual machines and remote desktops often lack OpenGL. DirectX always has a software renderer.
+    // Virtual machines and remote desktops often lack OpenGL. DirectX always has a software
+    // renderer.
     #[cfg(windows)]
     let result = result.or_else(|err| {
         if egui_context.get().is_some() { Err(err) } else { run(eframe::Renderer::Wgpu) }
@@ -231,7 +237,8 @@ fn run_eframe(
     result.map_err(|err| WindowError::NoDisplay(error_cause(&err.to_string())))
 }
 
-/// Connects the window with the theme, the fonts and the signals of the system, before it draws anything.
+/// Connects the window with the theme, the fonts and the signals of the system, before it draws
+/// anything.
 fn prepare_context(ctx: &egui::Context) {
     theme::install(ctx);
     ctx.add_font_provider(Arc::new(fonts::SystemFonts::read()));
@@ -405,7 +412,8 @@ impl eframe::App for EframeWindow {
         {
             self.is_to_maximise = true;
         }
-        // The window is hidden until its first frame is drawn, and X11 doesn't maximise a hidden window.
+        // The window is hidden until its first frame is drawn, and X11 doesn't maximise a hidden
+        // window.
         if self.is_to_maximise && ui.ctx().cumulative_frame_nr() == 0 {
             ui.ctx().request_repaint();
         } else if std::mem::take(&mut self.is_to_maximise) {

@@ -1,4 +1,5 @@
-//! Files that are opened with Muster, by a double-click or `muster FILE`. A window that is already open gets them.
+//! Files that are opened with Muster, by a double-click or `muster FILE`. A window that is already
+//! open gets them.
 
 use std::{
     fs,
@@ -18,7 +19,8 @@ const MAX_WAITS: u32 = 10;
 /// Number of files that can wait for the next frame.
 const QUEUE_LENGTH: usize = 16;
 
-/// Hands the file at `path` over to the window that is open on `data_dir`. Returns whether that window took it.
+/// Hands the file at `path` over to the window that is open on `data_dir`. Returns whether that
+/// window took it.
 pub fn hand_over(data_dir: &Path, path: &Path) -> bool {
     hand_over_within(MAX_WAITS, data_dir, path)
 }
@@ -35,7 +37,8 @@ fn hand_over_within(waits: u32, data_dir: &Path, path: &Path) -> bool {
             return true;
         }
     }
-    // If the handover file can't be removed, the open window has read and removed it at the last moment.
+    // If the handover file can't be removed, the open window has read and removed it at the last
+    // moment.
     fs::remove_file(&handover).is_err()
 }
 
@@ -46,8 +49,8 @@ fn write_path(data_dir: &Path, path: &Path) -> io::Result<()> {
     temporary.persist_noclobber(data_dir.join(HANDOVER_FILE)).map(drop).map_err(|err| err.error)
 }
 
-/// Returns the files to open in the window on `data_dir`: `first`, then those that other processes hand over. `wake`
-/// is called for each of the latter.
+/// Returns the files to open in the window on `data_dir`: `first`, then those that other processes
+/// hand over. `wake` is called for each of the latter.
 pub fn receive_files(
     data_dir: &Path,
     first: Option<PathBuf>,

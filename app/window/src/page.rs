@@ -1,12 +1,15 @@
-//! The context that a page is drawn with, and parts that several pages share, such as `filter`. Each page computes its
-//! content in `data.rs`, without drawing, and then draws it.
+//! The context that a page is drawn with, and parts that several pages share, such as `filter`.
+//! Each page computes its content in `data.rs`, without drawing, and then draws it.
 //!
 //! Conventions of all pages:
-//! - *Page state* (`…State`) is what a page keeps between frames: unsaved input, choices and caches.
-//! - A page changes nothing else directly. It queues an [`Effect`], which the window performs after the frame.
-//! - A page imports no other page. It opens their dialogs with a [`Route`]. If it shows a section of another page, the
-//!   shell passes in the function that draws it.
-//! - A page that needs a reply of the node keeps the [`Task`] from [`PageContext::call`] in its page state.
+//! - *Page state* (`…State`) is what a page keeps between frames: unsaved input, choices and
+//!   caches.
+//! - A page changes nothing else directly. It queues an [`Effect`], which the window performs after
+//!   the frame.
+//! - A page imports no other page. It opens their dialogs with a [`Route`]. If it shows a section
+//!   of another page, the shell passes in the function that draws it.
+//! - A page that needs a reply of the node keeps the [`Task`] from [`PageContext::call`] in its
+//!   page state.
 //! - `why_not` is the reason why a control is disabled; `None` enables the control.
 
 pub mod answer_check;
@@ -63,7 +66,8 @@ use crate::{
     task::{Task, window_advice},
 };
 
-/// Everything a page needs to draw itself, and the list that takes its requests. `D` is the page's own state.
+/// Everything a page needs to draw itself, and the list that takes its requests. `D` is the page's
+/// own state.
 #[derive(Debug)]
 pub struct PageContext<'a, D> {
     /// State published by the node.
@@ -236,7 +240,8 @@ impl<'a, D> PageContext<'a, D> {
         self.push_effect(Effect::ShowMessage(ToastKind::Error, headline, remedy));
     }
 
-    /// Returns the reason why the user can't do something in the workspace shown, for a disabled control.
+    /// Returns the reason why the user can't do something in the workspace shown, for a disabled
+    /// control.
     pub fn why_not(&self, permission: Permission) -> Option<String> {
         let refused = self.workspace()?.may(permission).err().map(|it| refusal::headline(&it));
         self.read_only().map(str::to_owned).or(refused)
@@ -265,7 +270,8 @@ impl<'a, D> PageContext<'a, D> {
         IntentContext { workspace, now: self.now, today: local_time::local_day(self.now) }
     }
 
-    /// Carries out an intent in the workspace shown. A refusal is shown as a message; cautions open a dialog first.
+    /// Carries out an intent in the workspace shown. A refusal is shown as a message; cautions open
+    /// a dialog first.
     pub fn commit(&mut self, intent: &dyn Intent) {
         match self.prepare(intent) {
             Ok(changeset) if changeset.cautions().is_empty() => self.commit_confirmed(changeset),
@@ -274,7 +280,8 @@ impl<'a, D> PageContext<'a, D> {
         }
     }
 
-    /// Carries out an intent as [`Self::commit`] does, and offers to undo it in a message that says `done`.
+    /// Carries out an intent as [`Self::commit`] does, and offers to undo it in a message that says
+    /// `done`.
     pub fn commit_undoable(&mut self, intent: &dyn Intent, done: &str) {
         self.commit(intent);
         if self.prepare(intent).is_ok_and(|it| !it.is_empty() && it.cautions().is_empty()) {
@@ -301,8 +308,8 @@ impl<'a, D> PageContext<'a, D> {
         }
     }
 
-    /// Writes a changeset whose cautions the page has shown, for a page that waits until it is on disk. The page shows a
-    /// failure; if it has dropped the task, a message does.
+    /// Writes a changeset whose cautions the page has shown, for a page that waits until it is on
+    /// disk. The page shows a failure; if it has dropped the task, a message does.
     #[must_use]
     pub fn commit_task(&mut self, changeset: Changeset) -> Task<Committed> {
         let (task, responder) = Task::start();

@@ -1,4 +1,5 @@
-//! Plan: the findings with their fixes, other actions and the routines, all edited in the row. Result shows the same rows.
+//! Plan: the findings with their fixes, other actions and the routines, all edited in the row.
+//! Result shows the same rows.
 
 mod calendar;
 mod cells;
@@ -64,7 +65,8 @@ pub struct PlanState {
     suggestions: PageMemo<(ReviewId, Date), Vec<OwnerSuggestion>>,
     held: Option<findings::HeldRows>,
     cells: BTreeMap<AssessmentId, cells::CellEdits>,
-    /// The action that was just typed, and the text typed since. Its owner gets that and the focus once its row appears.
+    /// The action that was just typed, and the text typed since. Its owner gets that and the focus
+    /// once its row appears.
     typed_action: Option<(ActionId, String)>,
     /// The row whose details are shown.
     unfolded: Option<RowId>,
@@ -157,7 +159,8 @@ pub fn add_finding(cx: &mut PageContext<'_, PageState>) {
     cx.push_effect(Effect::Go(Screen::Plan));
 }
 
-/// Saves the cells that were left open and lets the rows move, because a page without them is shown.
+/// Saves the cells that were left open and lets the rows move, because a page without them is
+/// shown.
 pub fn save_open_cells(cx: &mut PageContext<'_, PageState>) {
     cx.page_state.page.held = None;
     if cx.page_state.page.cells.values().any(|it| !it.is_empty()) {

@@ -1,5 +1,5 @@
-//! Result: the tier with its reasons, the summary, the dimensions with their questions, and the findings. Its dialogs share the
-//! result and finish the review.
+//! Result: the tier with its reasons, the summary, the dimensions with their questions, and the
+//! findings. Its dialogs share the result and finish the review.
 
 mod banner;
 mod cards;
@@ -94,7 +94,8 @@ impl ResultPage {
     fn new(shown: ShownReview<'_>, today: Date) -> Option<Self> {
         let ShownReview { workspace, review, .. } = shown;
         let brief = Brief::current(workspace, review)?;
-        // A new review begins with the decisions of the previous one. By themselves they are no result.
+        // A new review begins with the decisions of the previous one. By themselves they are no
+        // result.
         let is_new = review.state == ReviewState::Open && workspace.review_before(review).is_some();
         let has_answers = review.is_imported()
             || !review.respondents().is_empty()
@@ -108,7 +109,8 @@ impl ResultPage {
     }
 }
 
-/// Returns the content of the page. Before the reveal there is none, because a respondent would take their own answers for the result.
+/// Returns the content of the page. Before the reveal there is none, because a respondent would
+/// take their own answers for the result.
 fn visible_page(
     cx: &mut PageContext<'_, PageState>,
     shown: ShownReview<'_>,

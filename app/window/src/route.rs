@@ -1,4 +1,5 @@
-//! Requests from one page to another. A page never calls another: it queues a [`Route`], and the shell passes it on.
+//! Requests from one page to another. A page never calls another: it queues a [`Route`], and the
+//! shell passes it on.
 
 use std::path::PathBuf;
 
@@ -71,7 +72,8 @@ pub enum Route {
     ReadChosenReplies(Vec<PathBuf>),
     /// Reads a table of answers: an earlier review or a reply.
     ReadTable(PathBuf),
-    /// Opens the dialog that asks the owners of actions for their status, beginning with this action's.
+    /// Opens the dialog that asks the owners of actions for their status, beginning with this
+    /// action's.
     AskStatus(Option<ActionId>),
     /// Writes the mail with the result and the plan to those who answered or own work.
     Thank,
@@ -98,7 +100,8 @@ pub enum Route {
 pub enum Remedy {
     Correct,
     DiscardCorrection,
-    /// Goes from the short form to all questions: in this review, or in the next one if it is signed or closed.
+    /// Goes from the short form to all questions: in this review, or in the next one if it is
+    /// signed or closed.
     AllQuestions,
     /// Goes on with other people after a review that the user finished alone.
     AskOthers,

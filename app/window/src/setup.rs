@@ -1,4 +1,5 @@
-//! Setup: the first start, joining and restoring, new reviews and frameworks, folders, bundles and backup, and settings.
+//! Setup: the first start, joining and restoring, new reviews and frameworks, folders, bundles and
+//! backup, and settings.
 
 pub mod bundles;
 pub mod exchange;

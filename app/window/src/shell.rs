@@ -145,7 +145,8 @@ fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     dropped_files::draw_drop_hint(ui, cx);
 }
 
-/// Draws the most urgent notice about the window or the workspace. The next one appears once it is settled.
+/// Draws the most urgent notice about the window or the workspace. The next one appears once it is
+/// settled.
 fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let panel =
         Panel::top("banner").frame(Frame::new()).show_separator_line(false).resizable(false);
@@ -185,7 +186,8 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     }
 }
 
-/// Says that the review shown may have been overtaken, or offers the answers that went into one that was.
+/// Says that the review shown may have been overtaken, or offers the answers that went into one
+/// that was.
 fn draw_missed_news(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let Some((synced, review)) = cx.synced_workspace().zip(cx.review()) else { return };
     let SyncedWorkspace { workspace, sync } = synced.as_ref();
@@ -216,7 +218,8 @@ fn draw_missed_news(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     }
 }
 
-/// Returns a notice if the control history or a peer reports that this device was removed from the workspace.
+/// Returns a notice if the control history or a peer reports that this device was removed from the
+/// workspace.
 fn describe_device_removal(synced: &SyncedWorkspace) -> Option<String> {
     let workspace = &synced.workspace;
     if let Some(exit) = &workspace.device_exit {
@@ -230,7 +233,8 @@ fn describe_device_removal(synced: &SyncedWorkspace) -> Option<String> {
 /// Draws the messages at the edge of the window and performs the actions that were clicked in them.
 fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let messages = cx.state.toasts.visible();
-    // For a saved file, button 0 shows its folder and button 1 opens it. The `match` at the end relies on this order.
+    // For a saved file, button 0 shows its folder and button 1 opens it. The `match` at the end
+    // relies on this order.
     let open = tr!("files-open");
     let show_folder = tr!("files-show");
     let folder_and_file = [show_folder, open];

@@ -1,6 +1,7 @@
 //! State of the window: the page shown, messages, undo history and settings.
 //!
-//! **Invariant:** the content of a workspace is in the node's state, not here. Losing this state loses no work.
+//! **Invariant:** the content of a workspace is in the node's state, not here. Losing this state
+//! loses no work.
 
 pub mod relay;
 pub mod settings;
@@ -60,7 +61,8 @@ pub struct ConflictLookup {
 pub struct WindowState {
     /// Page shown.
     pub screen: Screen,
-    /// Whether the user has gone to Welcome although there are workspaces, to create or join another one.
+    /// Whether the user has gone to Welcome although there are workspaces, to create or join
+    /// another one.
     pub stays_on_welcome: bool,
     /// Whether the page is still to be chosen, because a workspace was just opened.
     pub seeks_first_page: bool,
@@ -91,7 +93,8 @@ pub struct WindowState {
     pub settings: WindowSettings,
     /// Language settings of the operating system.
     pub system_locale: SystemLocale,
-    /// Reason why the window is read-only, if it is. For example, another window holds this data directory.
+    /// Reason why the window is read-only, if it is. For example, another window holds this data
+    /// directory.
     pub read_only: Option<String>,
     /// Folder for imported frameworks; without it, none can be imported.
     pub data_dir: Option<PathBuf>,
@@ -123,18 +126,21 @@ impl WindowState {
         self.full_screen && self.screen == Screen::Discuss && self.workspace.is_some()
     }
 
-    /// Returns the folder for files of the workspace shown. They are deleted together with the workspace.
+    /// Returns the folder for files of the workspace shown. They are deleted together with the
+    /// workspace.
     pub fn workspace_folder(&self) -> Option<PathBuf> {
         Some(node::workspace_folder(self.data_dir.as_ref()?, self.workspace?))
     }
 
-    /// Returns the folders with imported frameworks: one for all workspaces, one for the workspace shown.
+    /// Returns the folders with imported frameworks: one for all workspaces, one for the workspace
+    /// shown.
     pub fn library_folders(&self) -> Vec<PathBuf> {
         let roots = |it| library::roots(it, self.workspace_folder());
         self.data_dir.as_deref().map(roots).unwrap_or_default()
     }
 
-    /// Sets the data directory, and takes the user's name from its profile, which the command line shares.
+    /// Sets the data directory, and takes the user's name from its profile, which the command line
+    /// shares.
     pub fn set_data_dir(&mut self, data_dir: PathBuf) {
         if let Some(name) = ProfileText::Name.read(&data_dir) {
             self.settings.me = name;
@@ -198,8 +204,9 @@ impl WindowState {
         self.workspace(node_state)?.framework_of(self.review(node_state)?)
     }
 
-    /// Leaves a page that can't be shown any more, such as one of a workspace that was removed. Shows Home then, or
-    /// Welcome if this device has no workspace, or Join if it waits to be admitted to its first one.
+    /// Leaves a page that can't be shown any more, such as one of a workspace that was removed.
+    /// Shows Home then, or Welcome if this device has no workspace, or Join if it waits to be
+    /// admitted to its first one.
     pub fn leave_missing_page(&mut self, node_state: &NodeState, now: Timestamp) {
         if self.workspace.is_some_and(|it| !node_state.workspaces.contains_key(&it)) {
             self.workspace = None;
@@ -234,8 +241,8 @@ impl WindowState {
         }
     }
 
-    /// Leaves the result or the plan for the first page of a review that has just arrived, if that review doesn't
-    /// offer them to the user yet, or waits for their answers.
+    /// Leaves the result or the plan for the first page of a review that has just arrived, if that
+    /// review doesn't offer them to the user yet, or waits for their answers.
     fn follow_new_review(&mut self, node_state: &NodeState, now: Timestamp) {
         let Some(situation) = self.situation(node_state, now) else { return };
         let workspace = situation.synced.workspace.as_ref();
@@ -262,8 +269,8 @@ impl WindowState {
         self.stays_on_welcome = screen == Screen::Welcome;
     }
 
-    /// Opens the workspace if this device has exactly one, after all are loaded. Locked workspaces count.
-    /// Home stays in front if something is due.
+    /// Opens the workspace if this device has exactly one, after all are loaded. Locked workspaces
+    /// count. Home stays in front if something is due.
     pub fn open_single_workspace(&mut self, node_state: &NodeState, now: Timestamp) {
         let has_locked = node_state.unopened.iter().any(|it| it.locked.is_some());
         if node_state.loading_count > 0 || has_locked {
@@ -291,7 +298,8 @@ impl WindowState {
         self.seeks_first_page = true;
     }
 
-    /// Opens a workspace with `review`. If that is the current one, the window goes on following new reviews.
+    /// Opens a workspace with `review`. If that is the current one, the window goes on following
+    /// new reviews.
     pub fn open_site(&mut self, node_state: &NodeState, workspace: WorkspaceId, review: ReviewId) {
         self.open(workspace);
         self.review = None;
@@ -331,7 +339,8 @@ impl WindowState {
         })
     }
 
-    /// Returns whether the window has a sidebar. It has none where it would offer no other page or review.
+    /// Returns whether the window has a sidebar. It has none where it would offer no other page or
+    /// review.
     pub fn has_sidebar(&self, node_state: &NodeState) -> bool {
         let Some(workspace) = self.workspace(node_state) else { return false };
         let offered =

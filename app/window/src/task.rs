@@ -1,5 +1,5 @@
-//! Work that ends in a later frame: a request to the node, or a job on a background thread. The page that waits for
-//! the result keeps the task in its page state.
+//! Work that ends in a later frame: a request to the node, or a job on a background thread. The
+//! page that waits for the result keeps the task in its page state.
 //!
 //! Dropping a task discards the result. The work is still carried out.
 
@@ -22,9 +22,11 @@ use muster_core::{
 };
 use muster_sync::{format::bundle::BundleError, node::command::CommandError};
 
-/// Work in progress, or its result. Only [`Self::poll`] and [`Self::take`] notice that it has ended.
+/// Work in progress, or its result. Only [`Self::poll`] and [`Self::take`] notice that it has
+/// ended.
 ///
-/// A request to the node fails with an [`Advice`]. A job fails with a sentence, to which the page adds the remedy.
+/// A request to the node fails with an [`Advice`]. A job fails with a sentence, to which the page
+/// adds the remedy.
 #[derive(Debug, Default)]
 pub enum Task<T, E = Advice> {
     /// Nothing was started, the user cancelled, or the result was taken.
@@ -32,7 +34,8 @@ pub enum Task<T, E = Advice> {
     Idle,
     /// The work hasn't ended yet. It sends `None` if the user cancels.
     Running(Receiver<Option<Result<T, E>>>),
-    /// The work has ended. After a request, the window's state of the node contains what the request changed.
+    /// The work has ended. After a request, the window's state of the node contains what the
+    /// request changed.
     Done(Result<T, E>),
 }
 
@@ -65,7 +68,8 @@ impl<T> Task<T> {
         (Self::Running(receiver), Responder(sender))
     }
 
-    /// Blocks until the result has arrived. Only for background threads: the window's thread delivers it.
+    /// Blocks until the result has arrived. Only for background threads: the window's thread
+    /// delivers it.
     pub fn wait(self) -> Result<T, Advice> {
         let stopped = || Err(Advice::interrupted());
         match self {
@@ -77,8 +81,8 @@ impl<T> Task<T> {
 }
 
 impl<T: Send + 'static> Task<T, String> {
-    /// Runs `work` on a background thread, and wakes the window when it is done. `work` returns `None` if the user
-    /// cancels. A panic ends the task with an error.
+    /// Runs `work` on a background thread, and wakes the window when it is done. `work` returns
+    /// `None` if the user cancels. A panic ends the task with an error.
     pub fn spawn(
         ctx: egui::Context,
         work: impl FnOnce() -> Option<Result<T, String>> + Send + 'static,
@@ -117,7 +121,8 @@ pub(crate) fn has_running_job(ctx: &egui::Context) -> bool {
     Arc::strong_count(&JobToken::of(ctx).0) > 2
 }
 
-/// Starts the thread of a background task. `work` is boxed, so that this is compiled once for all tasks.
+/// Starts the thread of a background task. `work` is boxed, so that this is compiled once for all
+/// tasks.
 fn start_thread(work: Box<dyn FnOnce() + Send>) -> io::Result<()> {
     thread::Builder::new().name("window task".to_owned()).spawn(work).map(drop)
 }
@@ -170,7 +175,8 @@ impl<T, E: TaskError> Task<T, E> {
 }
 
 impl<T> Responder<T> {
-    /// Ends the task with `result`. Returns `false` if the task was dropped, so that the result is discarded.
+    /// Ends the task with `result`. Returns `false` if the task was dropped, so that the result is
+    /// discarded.
     pub fn respond(self, result: Result<T, Advice>) -> bool {
         self.0.try_send(Some(result)).is_ok()
     }

@@ -1,7 +1,7 @@
 //! Colours, spacing, fonts and icons of the window.
 //!
-//! **Invariant:** no other file of the window names a colour, a gap or a font size. Text has a contrast of at least
-//! 4.5 : 1 to the surface behind it.
+//! **Invariant:** no other file of the window names a colour, a gap or a font size. Text has a
+//! contrast of at least 4.5 : 1 to the surface behind it.
 
 pub mod banner;
 mod colors;
@@ -123,7 +123,8 @@ pub fn apply(ctx: &egui::Context, settings: ThemeSettings) {
     }
 }
 
-/// Returns the colour of the tier or level at `step` (0 is lowest) of `steps`, and the text colour to use on it.
+/// Returns the colour of the tier or level at `step` (0 is lowest) of `steps`, and the text colour
+/// to use on it.
 pub fn ramp(colors: &ThemeColors, step: usize, steps: usize) -> ColorPair {
     ColorPair::on(colors.for_charts().level(step, steps))
 }

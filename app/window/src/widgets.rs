@@ -1,7 +1,7 @@
 //! Widgets that the pages share.
 //!
-//! **Invariant:** widgets depend on egui, the theme and translations, never on the model. Each has an accessible name,
-//! can be used with the keyboard, and shows its focus.
+//! **Invariant:** widgets depend on egui, the theme and translations, never on the model. Each has
+//! an accessible name, can be used with the keyboard, and shows its focus.
 
 pub mod button;
 pub mod cell;

@@ -8,9 +8,11 @@ use std::{
 
 type ComputeValue<T> = Box<dyn FnOnce() -> T + Send>;
 
-/// A value that follows from other fields of the same struct and is computed on first use. Clones share it.
+/// A value that follows from other fields of the same struct and is computed on first use. Clones
+/// share it.
 ///
-/// Two derived values always compare as equal, so that comparing two such structs compares only the other fields.
+/// Two derived values always compare as equal, so that comparing two such structs compares only the
+/// other fields.
 pub struct DerivedValue<T>(Arc<LazyLock<T, ComputeValue<T>>>);
 
 impl<T> DerivedValue<T> {

@@ -1,7 +1,8 @@
 //! Exact rational numbers for scoring.
 //!
-//! **Invariant:** no floating-point number is converted to [`Exact`]. Conversions to floating point are for output
-//! only: [`Exact::for_drawing`], and cells of workbooks, which are converted from the decimal text.
+//! **Invariant:** no floating-point number is converted to [`Exact`]. Conversions to floating point
+//! are for output only: [`Exact::for_drawing`], and cells of workbooks, which are converted from
+//! the decimal text.
 
 use std::{
     borrow::Cow,
@@ -20,12 +21,13 @@ use serde::{
     de::{Error as _, Visitor},
 };
 
-/// An exact rational number. It is written as a decimal (`2.6`) if that is exact, or else as a fraction (`7/3`).
+/// An exact rational number. It is written as a decimal (`2.6`) if that is exact, or else as a
+/// fraction (`7/3`).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Exact(ExactForm);
 
-/// Representation of a number. **Invariant:** it is in lowest terms with a positive denominator, and `Small` if it
-/// fits. So equal numbers have the same representation.
+/// Representation of a number. **Invariant:** it is in lowest terms with a positive denominator,
+/// and `Small` if it fits. So equal numbers have the same representation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum ExactForm {
     /// Numerator and denominator. This form fits nearly every number and is many times faster.
@@ -171,7 +173,8 @@ impl Exact {
         from_fraction((whole + round_up) * numerator.signum(), unit)
     }
 
-    /// Formats it for users, rounded half away from zero to exactly `digits` decimal places. For display only.
+    /// Formats it for users, rounded half away from zero to exactly `digits` decimal places. For
+    /// display only.
     pub fn display(&self, digits: u32) -> String {
         decimal_text(&self.rounded(digits).to_rational(), digits)
     }
@@ -185,8 +188,8 @@ impl Exact {
         self.to_rational().to_f64().unwrap_or_default() as f32
     }
 
-    /// Returns whether numerator and denominator have at most [`Self::MAX_BITS`] bits. Larger numbers would let a
-    /// hostile framework make scoring arbitrarily slow.
+    /// Returns whether numerator and denominator have at most [`Self::MAX_BITS`] bits. Larger
+    /// numbers would let a hostile framework make scoring arbitrarily slow.
     pub fn is_manageable(&self) -> bool {
         match &self.0 {
             ExactForm::Small(..) => true,
@@ -196,16 +199,16 @@ impl Exact {
         }
     }
 
-    /// Returns whether its numerator has at most `bits` bits, and it has at most `places` decimal places or a
-    /// denominator of at most `max_denominator`.
+    /// Returns whether its numerator has at most `bits` bits, and it has at most `places` decimal
+    /// places or a denominator of at most `max_denominator`.
     pub fn is_simple(&self, places: u32, max_denominator: u32, bits: u64) -> bool {
         let number = self.to_rational();
         let is_decimal = self.rounded(places) == *self;
         number.numer().bits() <= bits && (is_decimal || *number.denom() <= max_denominator.into())
     }
 
-    /// Returns numerator and denominator if it is in small form. The product of two such parts always fits 128 bits.
-    /// Arithmetic in this file names the parts of its operands a/b and c/d.
+    /// Returns numerator and denominator if it is in small form. The product of two such parts
+    /// always fits 128 bits. Arithmetic in this file names the parts of its operands a/b and c/d.
     pub fn small_parts(&self) -> Option<(i128, i128)> {
         match &self.0 {
             ExactForm::Small(numerator, denominator) => {
@@ -215,8 +218,8 @@ impl Exact {
         }
     }
 
-    /// Returns the number of decimal places; `None` for a repeating decimal, or if it needs more than
-    /// [`MAX_PLACES`](Self::MAX_PLACES).
+    /// Returns the number of decimal places; `None` for a repeating decimal, or if it needs more
+    /// than [`MAX_PLACES`](Self::MAX_PLACES).
     fn decimal_places(&self) -> Option<u32> {
         // A decimal terminates if its denominator has no prime factors but 2 and 5.
         let mut rest = self.to_rational().denom().clone();

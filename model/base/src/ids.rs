@@ -1,9 +1,10 @@
 //! Ids of everything that is stored.
 //!
-//! Workspaces, members, devices, reviews and the like have ids of 16 or 32 bytes, written in hexadecimal. The parts of a
-//! framework have the names that its author gave them ([`Name`]).
+//! Workspaces, members, devices, reviews and the like have ids of 16 or 32 bytes, written in
+//! hexadecimal. The parts of a framework have the names that its author gave them ([`Name`]).
 //!
-//! **Invariant:** an id never changes, neither when its object is renamed nor when it moves in a list.
+//! **Invariant:** an id never changes, neither when its object is renamed nor when it moves in a
+//! list.
 
 use std::{borrow::Cow, cmp::Ordering, fmt, str::FromStr, sync::Arc};
 
@@ -105,7 +106,8 @@ macro_rules! bytes_id {
     };
 }
 
-/// Reads a byte string as one value. Serde's own implementation for `Vec<u8>` would read a sequence of numbers.
+/// Reads a byte string as one value. Serde's own implementation for `Vec<u8>` would read a sequence
+/// of numbers.
 fn read_bytes<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<u8>, D::Error> {
     struct BytesVisitor;
     impl serde::de::Visitor<'_> for BytesVisitor {
@@ -121,7 +123,8 @@ fn read_bytes<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<u8>, D::Error> {
 }
 
 fn decode_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
-    // Digits and letters alternate at random, so code that branches on them is several times slower.
+    // Digits and letters alternate at random, so code that branches on them is several times
+    // slower.
     let is_hex = text.bytes().filter(u8::is_ascii_hexdigit).count() == text.len();
     let value = |digit: u8| (digit & 0xf) + 9 * (digit >> 6);
     let mut bytes = [0; N];
@@ -168,8 +171,8 @@ bytes_id!(
     /// A framework's content: BLAKE3 of its canonical form.
     FrameworkHash, 32);
 bytes_id!(
-    /// An edit of a lane or dossier: the number of its first entry in the document, followed by a hash of its stream, author
-    /// and content.
+    /// An edit of a lane or dossier: the number of its first entry in the document, followed by a
+    /// hash of its stream, author and content.
     EditId, 32);
 
 impl KeyId {
@@ -236,7 +239,8 @@ fn first_half(bytes: [u8; 32]) -> [u8; 16] {
     half
 }
 
-/// An id that a framework gives to one of its parts, such as `staffing.roles`: 1 to 200 printable characters.
+/// An id that a framework gives to one of its parts, such as `staffing.roles`: 1 to 200 printable
+/// characters.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Name(Arc<str>);
@@ -256,8 +260,8 @@ impl Name {
         fits && !text.chars().any(char::is_control)
     }
 
-    /// Returns a valid name close to `text`: control characters are removed, long text is cut, and empty text becomes
-    /// `_`.
+    /// Returns a valid name close to `text`: control characters are removed, long text is cut, and
+    /// empty text becomes `_`.
     pub fn nearest(text: &str) -> Self {
         let printable: String = text.chars().filter(|it| !it.is_control()).collect();
         let trimmed = printable.trim();

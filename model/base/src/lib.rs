@@ -1,4 +1,5 @@
-//! Small values and helpers that every other package of Muster uses: ids, time, names, exact numbers and money.
+//! Small values and helpers that every other package of Muster uses: ids, time, names, exact
+//! numbers and money.
 //!
 //! **Invariant:** no input or output, no clock and no randomness.
 

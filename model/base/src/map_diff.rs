@@ -2,8 +2,8 @@
 
 use std::{cmp::Ordering, collections::BTreeMap};
 
-/// Returns the keys whose values differ between the two maps, in order. `differs` is called once for each key of either
-/// map, with the values that they have for it.
+/// Returns the keys whose values differ between the two maps, in order. `differs` is called once
+/// for each key of either map, with the values that they have for it.
 pub fn differing_keys<'a, K: Ord, V>(
     one: &'a BTreeMap<K, V>,
     other: &'a BTreeMap<K, V>,

@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::{exact::Exact, language::COMMON_WORDS};
 
-/// Codes of ISO 4217 that can be typed. Other words, such as “Mio”, must not pass as a currency. Currencies with three
-/// decimals are left out.
+/// Codes of ISO 4217 that can be typed. Other words, such as “Mio”, must not pass as a currency.
+/// Currencies with three decimals are left out.
 const CODES: &str = "AED ARS AUD BAM BDT BGN BRL CAD CHF CLP CNY COP CZK DKK EGP EUR GBP GEL GHS HKD HUF IDR ILS INR \
     ISK JPY KES KRW KZT LKR MAD MDL MKD MXN MYR NGN NOK NZD PEN PHP PKR PLN QAR RON RSD RUB SAR SEK SGD THB TRY TWD TZS \
     UAH UGX USD UYU VND XAF XOF ZAR";
@@ -76,8 +76,8 @@ impl Money {
 
     /// Parses an amount with its currency before or after it. Without one, `default` applies.
     ///
-    /// `group_mark` separates thousands in the writer's language, if that is known. Any other single point or comma
-    /// before three digits is [ambiguous](AmountError::Ambiguous).
+    /// `group_mark` separates thousands in the writer's language, if that is known. Any other
+    /// single point or comma before three digits is [ambiguous](AmountError::Ambiguous).
     pub fn parse(
         text: &str,
         group_mark: Option<char>,
@@ -94,7 +94,8 @@ impl Money {
         Ok(Self { cents, currency })
     }
 
-    /// Like [`Self::parse`], but also takes what people type: `8k`, `500,- Euro`, and `12.000 €` in any language.
+    /// Like [`Self::parse`], but also takes what people type: `8k`, `500,- Euro`, and `12.000 €` in
+    /// any language.
     pub fn parse_informal(
         text: &str,
         group_mark: char,

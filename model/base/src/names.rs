@@ -20,10 +20,11 @@ pub fn is_reserved_name(name: &str) -> bool {
     RESERVED_NAMES.contains(&name)
 }
 
-/// Returns whether two names are the same to a reader: case, invisible characters and the number of spaces make no
-/// difference.
+/// Returns whether two names are the same to a reader: case, invisible characters and the number of
+/// spaces make no difference.
 pub fn is_same_name(one: &str, other: &str) -> bool {
-    // An import compares each name with all others. Most differ at one end, which takes no allocation to see.
+    // An import compares each name with all others. Most differ at one end, which takes no
+    // allocation to see.
     let ends = |name: &str| {
         [name.bytes().next(), name.bytes().next_back()].map(|it| it.filter(u8::is_ascii_graphic))
     };
@@ -35,7 +36,8 @@ fn lowercase_words(name: &str) -> Vec<String> {
     name.replace(is_invisible, "").split_whitespace().map(str::to_lowercase).collect()
 }
 
-/// Returns whether a reader could take one name for the other, such as “Dora” with a Latin and with a Cyrillic o.
+/// Returns whether a reader could take one name for the other, such as “Dora” with a Latin and with
+/// a Cyrillic o.
 ///
 /// This covers the usual confusions with Latin letters, not all that Unicode allows.
 pub fn look_alike(one: &str, other: &str) -> bool {
@@ -44,9 +46,11 @@ pub fn look_alike(one: &str, other: &str) -> bool {
     one.0 == other.0 || one.1 == other.1
 }
 
-/// Returns whether two titles [look alike](look_alike) in any case, and whatever their spaces and punctuation.
+/// Returns whether two titles [look alike](look_alike) in any case, and whatever their spaces and
+/// punctuation.
 pub fn titles_look_alike(one: &str, other: &str) -> bool {
-    // The letters are converted first, because a Greek or Cyrillic one may look Latin in only one case.
+    // The letters are converted first, because a Greek or Cyrillic one may look Latin in only one
+    // case.
     let [one, other] = [one, other]
         .map(|title| to_latin(title).replace(|it: char| !it.is_alphanumeric() && it != '|', ""));
     // A title of symbols alone has nothing left to compare.
@@ -56,7 +60,8 @@ pub fn titles_look_alike(one: &str, other: &str) -> bool {
             || look_alike(&one.to_lowercase(), &other.to_lowercase()))
 }
 
-/// Returns for each name the position of the first one that it [looks like](look_alike), which may be its own.
+/// Returns for each name the position of the first one that it [looks like](look_alike), which may
+/// be its own.
 pub fn first_lookalikes(names: &[&str]) -> Vec<usize> {
     let mut by_words = BTreeMap::new();
     let mut by_shapes = BTreeMap::new();
@@ -71,7 +76,8 @@ pub fn first_lookalikes(names: &[&str]) -> Vec<usize> {
     positions
 }
 
-/// Returns the words of `name` in Latin letters: in lower case, and with one letter for all of a similar shape.
+/// Returns the words of `name` in Latin letters: in lower case, and with one letter for all of a
+/// similar shape.
 fn appearance(name: &str) -> (Vec<String>, Vec<String>) {
     let latin = to_latin(name);
     let shapes = latin.replace(['I', '1', '|'], "l").replace('0', "O").replace("rn", "m");
@@ -91,7 +97,8 @@ fn to_latin(name: &str) -> String {
     name.nfkd().filter(|it| !is_invisible(*it)).map(latin).collect()
 }
 
-/// Returns whether a character has no shape of its own: Unicode's default ignorable code points and annotation marks.
+/// Returns whether a character has no shape of its own: Unicode's default ignorable code points and
+/// annotation marks.
 fn is_invisible(character: char) -> bool {
     matches!(
         character,

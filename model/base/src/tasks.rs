@@ -1,11 +1,13 @@
-//! Independent pieces of work, which the caller may run in parallel. The model itself has no threads.
+//! Independent pieces of work, which the caller may run in parallel. The model itself has no
+//! threads.
 
 use crate::work::Meter;
 
 /// A piece of work for a [`TaskRunner`].
 pub type Task<'a> = Box<dyn FnMut() + Send + 'a>;
 
-/// Runs each task once, in any order, and returns when all are done. The default runs one after the other.
+/// Runs each task once, in any order, and returns when all are done. The default runs one after the
+/// other.
 #[derive(Debug, Clone, Copy)]
 pub struct TaskRunner(pub fn(&mut [Task<'_>]));
 

@@ -95,7 +95,8 @@ impl Date {
         (self.0.year().unsigned_abs(), self.0.month().unsigned_abs(), self.0.day().unsigned_abs())
     }
 
-    /// Returns the days since 1970-01-01; negative before it. It is the inverse of [`Self::of_days`].
+    /// Returns the days since 1970-01-01; negative before it. It is the inverse of
+    /// [`Self::of_days`].
     pub fn days_since_epoch(self) -> i64 {
         self.0.duration_since(EPOCH).as_hours() / 24
     }
@@ -106,8 +107,8 @@ impl Date {
         Self::of_days(self.days_since_epoch().saturating_add(days))
     }
 
-    /// Returns the same day `months` later, or the last day of that month if it is shorter. Returns `None` outside the
-    /// years 1 to 9999.
+    /// Returns the same day `months` later, or the last day of that month if it is shorter. Returns
+    /// `None` outside the years 1 to 9999.
     pub fn plus_months(self, months: i64) -> Option<Self> {
         let date = self.0.checked_add(jiff::Span::new().try_months(months).ok()?).ok()?;
         (date >= FIRST_DAY).then_some(Self(date))

@@ -1,4 +1,5 @@
-//! The number of the data format, which logs, bundles, request files, receipts, tickets and connections state.
+//! The number of the data format, which logs, bundles, request files, receipts, tickets and
+//! connections state.
 //!
 //! `sync/PROTOCOL.md`, “Versions”, says what may change within a format.
 

@@ -1,6 +1,8 @@
-//! Counts of expensive steps, for tests and benchmarks. Unlike times, they are the same on every machine.
+//! Counts of expensive steps, for tests and benchmarks. Unlike times, they are the same on every
+//! machine.
 //!
-//! Steps are counted only during [`measure`], on its thread and on threads that were given its [`Meter`].
+//! Steps are counted only during [`measure`], on its thread and on threads that were given its
+//! [`Meter`].
 
 use std::{
     cell::RefCell,

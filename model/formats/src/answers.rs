@@ -1,15 +1,17 @@
-//! The one reader for tables: workbooks of earlier reviews, exports of forms, lists of questions, and plans.
+//! The one reader for tables: workbooks of earlier reviews, exports of forms, lists of questions,
+//! and plans.
 //!
-//! A [`TableMapping`] says how a file is read. [`TableReader::propose`] makes one, the user changes it, and
-//! [`TableReader::read`] applies it: `tabs` cuts out the table, `entries` turns any layout into a list of person, question
-//! and value, `values` gives each value a level, and `rows` makes the answers. `questions` makes a framework of a
-//! table's own questions, and `actions` reads its actions.
+//! A [`TableMapping`] says how a file is read. [`TableReader::propose`] makes one, the user changes
+//! it, and [`TableReader::read`] applies it: `tabs` cuts out the table, `entries` turns any layout
+//! into a list of person, question and value, `values` gives each value a level, and `rows` makes
+//! the answers. `questions` makes a framework of a table's own questions, and `actions` reads its
+//! actions.
 //!
-//! Muster's own [`sheet`]s have known columns, and nothing in them is guessed. They share `ids`, `levels` and `cell` with
-//! all other tables.
+//! Muster's own [`sheet`]s have known columns, and nothing in them is guessed. They share `ids`,
+//! `levels` and `cell` with all other tables.
 //!
-//! **Invariants:** every row below the headings that isn't blank is either taken or listed with its reason. A proposal
-//! that could be wrong has a [`TableDoubt`].
+//! **Invariants:** every row below the headings that isn't blank is either taken or listed with its
+//! reason. A proposal that could be wrong has a [`TableDoubt`].
 
 mod actions;
 mod cell;
@@ -120,8 +122,8 @@ impl TableFile {
         Ok(read)
     }
 
-    /// Refuses a file in which every tab is too long, because trying frameworks on it is slow. Only the answers of
-    /// several people need that many rows.
+    /// Refuses a file in which every tab is too long, because trying frameworks on it is slow. Only
+    /// the answers of several people need that many rows.
     fn check_length(&self) -> Result<(), ImportError> {
         let names_people =
             |it: &String| people::asks_for_name(it) || has_word(it, WORDS.respondent);
@@ -135,7 +137,8 @@ impl TableFile {
         Ok(())
     }
 
-    /// Returns whether the file has Muster's own headings for answers. Its typos are errors, and need no mapping.
+    /// Returns whether the file has Muster's own headings for answers. Its typos are errors, and
+    /// need no mapping.
     pub fn is_own_sheet(&self) -> bool {
         let is_own = |it: &String| {
             sheet::COLUMNS.contains(&it.as_str()) || sheet::INFO_COLUMNS.contains(&it.as_str())
@@ -154,8 +157,8 @@ impl TableFile {
         (layout.kind == TableKind::Ratings && self.tab_name(range.tab) == name).then_some(header)
     }
 
-    /// Returns whether the file needs a mapping, given the `reading` of the proposed one. Only a sheet of one person with
-    /// Muster's own headings, ids and levels needs none.
+    /// Returns whether the file needs a mapping, given the `reading` of the proposed one. Only a
+    /// sheet of one person with Muster's own headings, ids and levels needs none.
     pub fn is_foreign(&self, mapping: &TableMapping, reading: &TableReading) -> bool {
         if self.is_json || self.is_own_sheet() {
             return false;
@@ -196,8 +199,9 @@ impl TableFile {
         ImportProblem::new(&self.path, None, what, ImportHint::ImportSmallerPart)
     }
 
-    /// Returns the problems of the cells in columns whose meaning `is_read`: errors, formulas without a value, and in CSV
-    /// a text that runs beyond the headings because it has the delimiter.
+    /// Returns the problems of the cells in columns whose meaning `is_read`: errors, formulas
+    /// without a value, and in CSV a text that runs beyond the headings because it has the
+    /// delimiter.
     fn cell_problems(
         &self,
         mapping: &TableMapping,
@@ -265,7 +269,8 @@ fn is_report(headings: &[String]) -> bool {
     is_one_of(&headings.concat(), WORDS.report_headings)
 }
 
-/// Fills the empty score of “Not applicable” or “Done” with these words, and removes a remark such as “No answer”.
+/// Fills the empty score of “Not applicable” or “Done” with these words, and removes a remark such
+/// as “No answer”.
 fn complete_report_row(row: &mut TableRow) {
     let level = row.cell(REPORT_LEVEL).to_owned();
     if row.cell(REPORT_SCORE).is_empty() {
@@ -330,7 +335,8 @@ fn words(text: &str) -> impl Iterator<Item = String> {
     text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).map(str::to_lowercase)
 }
 
-/// Returns whether `text` has one of the words of `list`. Digits after a word are ignored: forms number equal headings.
+/// Returns whether `text` has one of the words of `list`. Digits after a word are ignored: forms
+/// number equal headings.
 fn has_word(text: &str, list: &str) -> bool {
     words(text).any(|word| list.split(' ').any(|it| it == word.trim_end_matches(char::is_numeric)))
 }

@@ -91,7 +91,8 @@ fn detect_notation(text: &str, path: &str) -> SourceNotation {
     if start.starts_with('{') {
         return SourceNotation::Json;
     }
-    // Otherwise the first line decides. It is YAML if it begins a document, a list or a `key: value` pair.
+    // Otherwise the first line decides. It is YAML if it begins a document, a list or a
+    // `key: value` pair.
     let first = start.lines().find(|it| !it.trim().is_empty() && !it.starts_with('#'));
     let first = first.unwrap_or_default();
     let key = first.split(": ").next().unwrap_or_default();
@@ -139,8 +140,8 @@ fn import_tree(
 /// Returns a parsed pack of Muster with the numbers of its items.
 fn import_pack(file: &SourceFile<'_>) -> Result<ImportedFramework, ImportError> {
     let framework = Framework::parse(file.bytes, file.path).map_err(|problems| {
-        // A problem of a list item, such as `nodes[3]`, comes first, because problems of the whole pack often follow
-        // from it.
+        // A problem of a list item, such as `nodes[3]`, comes first, because problems of the whole
+        // pack often follow from it.
         let first_item_problem = problems.iter().position(|it| it.place.contains('['));
         let problems =
             problems.into_iter().map(|it| ImportProblem::from_pack_problem(file.path, it));
@@ -203,9 +204,10 @@ fn unknown_structure(tree: &LocatedValue) -> ImportFault {
 ///
 /// # Errors
 ///
-/// - [`ImportError::TooLarge`] above [`MAX_BYTES`](crate::MAX_BYTES), or above a limit of the format
-/// - [`ImportError::Broken`], [`ImportError::Unknown`] or [`ImportError::NoFramework`] if no framework can be read from
-///   the file
+/// - [`ImportError::TooLarge`] above [`MAX_BYTES`](crate::MAX_BYTES), or above a limit of the
+///   format
+/// - [`ImportError::Broken`], [`ImportError::Unknown`] or [`ImportError::NoFramework`] if no
+///   framework can be read from the file
 /// - [`ImportError::Unsound`] or [`ImportError::Several`] if the framework has mistakes, which
 ///   [`ImportError::problems`] lists
 ///

@@ -1,10 +1,11 @@
-//! Import and export of frameworks, answers, actions and crosswalks in other formats. Callers read and write the files.
+//! Import and export of frameworks, answers, actions and crosswalks in other formats. Callers read
+//! and write the files.
 //!
-//! [`import_framework`] detects the format of a file by its content, and returns a checked framework with a
-//! list of everything that wasn't imported.
+//! [`import_framework`] detects the format of a file by its content, and returns a checked
+//! framework with a list of everything that wasn't imported.
 //!
-//! **Invariant:** invalid or hostile input never causes a panic or unlimited use of time and memory, only an error with a
-//! place and a remedy.
+//! **Invariant:** invalid or hostile input never causes a panic or unlimited use of time and
+//! memory, only an error with a place and a remedy.
 
 pub mod answers;
 mod detect;

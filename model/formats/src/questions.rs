@@ -56,8 +56,8 @@ pub struct ImportOptions {
     pub groups: GroupMode,
 }
 
-/// Whether each implementation group of a CISO Assistant library includes the groups before it. These groups are named
-/// subsets of the requirements, and become baselines.
+/// Whether each implementation group of a CISO Assistant library includes the groups before it.
+/// These groups are named subsets of the requirements, and become baselines.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum GroupMode {
     /// Detected by the names and the content of the groups. The decision is reported.
@@ -84,8 +84,8 @@ pub struct ImportedFramework {
     pub skipped: Vec<SkippedItem>,
 }
 
-/// Numbers of items found, in the terms of the source. Some sources ask several questions about one requirement, so
-/// `questions` may differ from `assessable`, the nodes that respondents answer.
+/// Numbers of items found, in the terms of the source. Some sources ask several questions about one
+/// requirement, so `questions` may differ from `assessable`, the nodes that respondents answer.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ImportCounts {
     /// Nodes of the tree.

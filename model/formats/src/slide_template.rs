@@ -1,10 +1,12 @@
-//! Reads the masters and layouts of a PowerPoint presentation, so that a report can use the design of an organisation.
+//! Reads the masters and layouts of a PowerPoint presentation, so that a report can use the design
+//! of an organisation.
 //!
-//! A presentation is a ZIP archive. Its files are called parts. The relationships of a part list the other parts that it
-//! refers to.
+//! A presentation is a ZIP archive. Its files are called parts. The relationships of a part list
+//! the other parts that it refers to.
 //!
-//! **Invariant:** only parts that a master refers to are kept. Slides, notes, comments, macros and the names of authors
-//! are left out. The kept parts load nothing from outside the file, and their names stay inside the archive.
+//! **Invariant:** only parts that a master refers to are kept. Slides, notes, comments, macros and
+//! the names of authors are left out. The kept parts load nothing from outside the file, and their
+//! names stay inside the archive.
 //!
 //! Source: Office Open XML, ECMA-376, part 1, clause 19 (presentations), and part 2 (packages),
 //! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
@@ -230,8 +232,8 @@ fn resolve_target(part: &str, target: &str) -> String {
     path.join("/")
 }
 
-/// Returns whether `name` can be the name of a part. Others could leave the folder into which a report is unpacked, or
-/// pass for the relationships of another part.
+/// Returns whether `name` can be the name of a part. Others could leave the folder into which a
+/// report is unpacked, or pass for the relationships of another part.
 fn is_part_name(name: &str) -> bool {
     let is_step =
         |it: &str| !it.is_empty() && !it.ends_with(['.', ' ']) && !it.eq_ignore_ascii_case("_rels");
@@ -403,7 +405,8 @@ impl Package<'_> {
         Ok(types)
     }
 
-    /// Returns the parts that `parts` refer to, directly or through others, and these parts themselves.
+    /// Returns the parts that `parts` refer to, directly or through others, and these parts
+    /// themselves.
     fn parts_below(
         &self,
         parts: impl Iterator<Item = String>,
@@ -425,7 +428,8 @@ impl Package<'_> {
         Ok(found)
     }
 
-    /// Returns the layouts of a master in their order. Placeholders without a position have that of the master.
+    /// Returns the layouts of a master in their order. Placeholders without a position have that of
+    /// the master.
     fn layouts(&self, master: &str) -> Result<Vec<SlideLayout>, SlideTemplateError> {
         let elements = self.elements(master)?;
         let defaults = placeholders(&elements);
@@ -457,8 +461,8 @@ fn general_kind(kind: &str) -> &str {
     }
 }
 
-/// Returns the placeholders of a layout or master: the shapes (`sp`) with an element `ph`. The elements `off` and `ext`
-/// contain the position and size of a shape.
+/// Returns the placeholders of a layout or master: the shapes (`sp`) with an element `ph`. The
+/// elements `off` and `ext` contain the position and size of a shape.
 fn placeholders(elements: &[XmlElement]) -> Vec<Placeholder> {
     let mut found = Vec::new();
     let mut shape: Option<Placeholder> = None;
@@ -483,7 +487,8 @@ fn placeholders(elements: &[XmlElement]) -> Vec<Placeholder> {
                 let y = it.number("y");
                 shape.frame = Some(SlideFrame { x, y, ..SlideFrame::default() });
             }
-            // Elements for format extensions are also called `ext`, but have no size. They must not overwrite it.
+            // Elements for format extensions are also called `ext`, but have no size. They must not
+            // overwrite it.
             ("ext", Some(Placeholder { frame: Some(frame), .. })) if frame.width == 0 => {
                 frame.width = it.number("cx");
                 frame.height = it.number("cy");

@@ -118,7 +118,8 @@ impl TableRow {
         self.cells.iter().map(|it| it.trim()).enumerate().filter(|(_, it)| !it.is_empty())
     }
 
-    /// Returns column and text of the only filled cell of a row; `None` unless there is exactly one.
+    /// Returns column and text of the only filled cell of a row; `None` unless there is exactly
+    /// one.
     pub(super) fn single_cell(&self) -> Option<(usize, &str)> {
         let mut filled = self.filled_cells();
         filled.next().filter(|_| filled.next().is_none())
@@ -152,8 +153,8 @@ impl SourceTable {
         Ok(table)
     }
 
-    /// Uses the first row that `is_header` accepts as the header, if there is one, and drops the titles above it. Rows
-    /// that repeat the header are dropped too.
+    /// Uses the first row that `is_header` accepts as the header, if there is one, and drops the
+    /// titles above it. Rows that repeat the header are dropped too.
     #[must_use]
     pub(super) fn below_titles(mut self, is_header: impl Fn(&[String]) -> bool) -> Self {
         let mut first_rows = self.rows.iter().take(MAX_TITLE_ROWS);
@@ -184,8 +185,8 @@ impl SourceTable {
         self.header = row.cells.iter().map(|it| it.trim().to_owned()).collect();
     }
 
-    /// Returns the lines of rows with text in unnamed columns. Often this is a text with commas that lacks quotation
-    /// marks.
+    /// Returns the lines of rows with text in unnamed columns. Often this is a text with commas
+    /// that lacks quotation marks.
     pub(super) fn lines_with_unnamed_cells(&self) -> impl Iterator<Item = u32> {
         let is_named = |column: usize| self.header.get(column).is_some_and(|it| !it.is_empty());
         let has_unnamed =
@@ -205,8 +206,8 @@ pub(super) const NO_HEADING: (&str, &str) = (
     "put text that contains the delimiter in quotation marks, or give the column a heading",
 );
 
-/// Returns a note that the columns with these `headings` weren't read; `None` if there are none. `items` names the
-/// content of the sheet, such as “answers”.
+/// Returns a note that the columns with these `headings` weren't read; `None` if there are none.
+/// `items` names the content of the sheet, such as “answers”.
 pub(super) fn note_unread_columns(items: &str, headings: &[String]) -> Option<String> {
     let names: Vec<String> =
         headings.iter().map(|it| format!("“{}”", cell_values::shorten_cell(it))).collect();
@@ -214,7 +215,8 @@ pub(super) fn note_unread_columns(items: &str, headings: &[String]) -> Option<St
     (!names.is_empty()).then(|| format!("{items} have no column {names}, which was not read"))
 }
 
-/// Returns a note that the sheet `unread` was left out, because only one sheet like `read` is imported.
+/// Returns a note that the sheet `unread` was left out, because only one sheet like `read` is
+/// imported.
 pub(super) fn note_unread_sheet(unread: &SourceTable, read: &SourceTable) -> String {
     format!(
         "the sheet “{}” was not read; to import its rows, add them to the sheet “{}”",

@@ -72,7 +72,8 @@ fn describe_import(found: &Result<ImportedFramework, ImportError>) -> String {
     out
 }
 
-/// Describes a node and those below it. A `?` marks nodes that can be answered, `i` notes, and `-` withdrawn nodes.
+/// Describes a node and those below it. A `?` marks nodes that can be answered, `i` notes, and `-`
+/// withdrawn nodes.
 fn describe_node(node: &Node, depth: usize, out: &mut String) {
     let mark = match (node.status, node.assessable) {
         (NodeStatus::Withdrawn, _) => "- ",

@@ -1,10 +1,11 @@
-//! Imports published frameworks from a folder, and compares the numbers of their items with known numbers. It also checks
-//! that sources of the same framework have the same questions, and that no framework changes when it is exported and
-//! imported again.
+//! Imports published frameworks from a folder, and compares the numbers of their items with known
+//! numbers. It also checks that sources of the same framework have the same questions, and that no
+//! framework changes when it is exported and imported again.
 //!
-//! The frameworks are not part of the project, so this test runs only when it is asked for, as in `.ci/run`:
-//! `MUSTER_CORPUS=/path/to/folder cargo test -p muster-formats --test corpus`.
-// `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs `cfg(test)`.
+//! The frameworks are not part of the project, so this test runs only when it is asked for, as in
+//! `.ci/run`: `MUSTER_CORPUS=/path/to/folder cargo test -p muster-formats --test corpus`.
+// `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs
+// `cfg(test)`.
 #![cfg(test)]
 
 use std::{collections::BTreeMap, fs, path::Path};
@@ -22,8 +23,8 @@ use muster_scoring::framework::{
 /// Expected result of an import.
 struct Expected {
     path: &'static str,
-    /// Numbers of items by name. A name is one that [`check_counts`] lists, or else a kind of item as the imported file
-    /// calls it, such as `subcategory`.
+    /// Numbers of items by name. A name is one that [`check_counts`] lists, or else a kind of item
+    /// as the imported file calls it, such as `subcategory`.
     counts: &'static [(&'static str, usize)],
     /// Texts in the error; none if the import succeeds.
     error: &'static [&'static str],
@@ -251,8 +252,8 @@ fn read_yaml_files(folder: &Path) -> BTreeMap<String, LocatedValue> {
     files
 }
 
-/// Imports a file, and returns the differences from the expected result. Writes the references of the questions to
-/// `references`.
+/// Imports a file, and returns the differences from the expected result. Writes the references of
+/// the questions to `references`.
 fn check_import(expected: &Expected, bytes: &[u8], references: &mut Vec<String>) -> Vec<String> {
     let file = SourceFile { path: expected.path, bytes };
     match (muster_formats::import_framework(&file, &ImportOptions::default()), expected.error) {
@@ -321,8 +322,8 @@ fn check_round_trips(framework: &Framework) -> Vec<String> {
     failures
 }
 
-/// Returns the normalized references of all questions, so that sources can be compared: one writes `3.1.1` where another
-/// writes `03.01.01`.
+/// Returns the normalized references of all questions, so that sources can be compared: one writes
+/// `3.1.1` where another writes `03.01.01`.
 fn question_references(framework: &Framework) -> Vec<String> {
     let mut out: Vec<String> = framework
         .questions()

@@ -1,11 +1,12 @@
 //! Advice: for each answered question the step to its next level, the worst gap first.
 //!
-//! A question is *low* while it is below its *sufficient level*: the first one that meets the requirement, or the middle
-//! one on a scale without such a level. Its *goal* is its target, or else the sufficient level; an essential's goal is
-//! never below that. It *falls short* below its goal, and is a *gap* if it is also low.
+//! A question is *low* while it is below its *sufficient level*: the first one that meets the
+//! requirement, or the middle one on a scale without such a level. Its *goal* is its target, or
+//! else the sufficient level; an essential's goal is never below that. It *falls short* below its
+//! goal, and is a *gap* if it is also low.
 //!
-//! **Invariant:** a step is one level. All lists of gaps have the order of [`HarmRank`], which doesn't depend on what would
-//! change the score.
+//! **Invariant:** a step is one level. All lists of gaps have the order of [`HarmRank`], which
+//! doesn't depend on what would change the score.
 
 pub mod disagreement;
 pub mod gaps;
@@ -137,7 +138,8 @@ impl<'a> QuestionStanding<'a> {
         self.levels.iter().position(|it| it.id == *level)
     }
 
-    /// Returns whether one of the `chosen` levels is low, or two of them are two levels or more apart.
+    /// Returns whether one of the `chosen` levels is low, or two of them are two levels or more
+    /// apart.
     pub fn is_contested_by<'b>(&self, chosen: impl Iterator<Item = &'b OptionId>) -> bool {
         let positions: Vec<usize> = chosen.filter_map(|it| self.position_of(it)).collect();
         let range = positions.iter().min().zip(positions.iter().max());
@@ -149,8 +151,8 @@ impl<'a> QuestionStanding<'a> {
         self.target.unwrap_or(self.sufficient).saturating_sub(self.reached)
     }
 
-    /// Returns whether there is a step to advise. There is none at the target, or without a target once the requirement
-    /// is met, unless the question is urgent.
+    /// Returns whether there is a step to advise. There is none at the target, or without a target
+    /// once the requirement is met, unless the question is urgent.
     pub fn has_next_step(&self) -> bool {
         let is_met = self.level().is_some_and(|it| it.met == Some(true));
         let is_done = self.target.map_or(is_met, |it| self.reached >= it);
@@ -193,7 +195,8 @@ impl<'a> QuestionStanding<'a> {
     }
 }
 
-/// Returns every question that has a level in `outcome`, the result of `inputs`. The worst gap is first.
+/// Returns every question that has a level in `outcome`, the result of `inputs`. The worst gap is
+/// first.
 pub fn rank_questions<'a>(
     framework: &'a Framework,
     inputs: &ScoringInputs,
@@ -221,8 +224,8 @@ pub fn rank_questions<'a>(
     all
 }
 
-/// Returns those of `ranked` that aren't low and have reached their target: the highest first, and among them the
-/// essential ones.
+/// Returns those of `ranked` that aren't low and have reached their target: the highest first, and
+/// among them the essential ones.
 pub fn strengths<'a, 'b>(ranked: &'b [QuestionStanding<'a>]) -> Vec<&'b QuestionStanding<'a>> {
     let mut all: Vec<_> = ranked.iter().filter(|it| !it.is_low() && it.distance() == 0).collect();
     all.sort_by_cached_key(|it| Reverse((it.height(), it.question.essential)));

@@ -1,4 +1,5 @@
-//! One respondent's answer to one question. The modules below hold everything else that people enter.
+//! One respondent's answer to one question. The modules below hold everything else that people
+//! enter.
 
 pub mod check;
 pub mod evidence;
@@ -77,7 +78,8 @@ pub enum AnswerRoute {
     WebPage,
 }
 
-/// Record of how a guest gave an answer. Guests don't run Muster, so another member writes for them.
+/// Record of how a guest gave an answer. Guests don't run Muster, so another member writes for
+/// them.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
 )]
@@ -88,7 +90,8 @@ pub struct Recording {
     pub by: MemberId,
     /// The day on which the guest answered.
     pub date: Date,
-    /// The time at which the guest sent it, if the reply states one. It orders the replies of one day.
+    /// The time at which the guest sent it, if the reply states one. It orders the replies of one
+    /// day.
     pub sent: Option<Timestamp>,
     /// The member who overruled a clear value of the reply, or rewrote its note.
     pub changed_by: Option<MemberId>,
@@ -109,7 +112,8 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// Start of the line in a note that holds an imported table's reason for including or excluding a control.
+    /// Start of the line in a note that holds an imported table's reason for including or excluding
+    /// a control.
     pub const JUSTIFICATION: &str = "Justification: ";
 
     /// Returns the lines that are marked with [`Self::JUSTIFICATION`].
@@ -142,23 +146,23 @@ impl Answer {
         }
     }
 
-    /// Returns the days that are proven by evidence of `kind`. Evidence without a date belongs to the test that the
-    /// respondent states.
+    /// Returns the days that are proven by evidence of `kind`. Evidence without a date belongs to
+    /// the test that the respondent states.
     pub fn record_days(&self, kind: &str) -> Vec<Date> {
         let records = self.evidence.iter().filter(|it| it.is_of_kind(kind));
         records.filter_map(|it| it.date().or(self.stated_test_day())).collect()
     }
 
-    /// Returns the days on which the answer was tested: by the respondent's statement, and by dated evidence. With
-    /// `kind`, only evidence of that kind counts.
+    /// Returns the days on which the answer was tested: by the respondent's statement, and by dated
+    /// evidence. With `kind`, only evidence of that kind counts.
     pub fn test_days(&self, kind: Option<&str>) -> Vec<Date> {
         let has_kind = |it: &&Evidence| kind.is_none_or(|kind| it.is_of_kind(kind));
         let dated = self.evidence.iter().filter(has_kind).filter_map(Evidence::date);
         self.stated_test_day().into_iter().chain(dated).collect()
     }
 
-    /// Returns the basis after this answer's value is replaced by `value`. A document or test that confirmed one level
-    /// doesn't confirm another.
+    /// Returns the basis after this answer's value is replaced by `value`. A document or test that
+    /// confirmed one level doesn't confirm another.
     pub fn basis_for(&self, value: &AnswerValue) -> AnswerBasis {
         let is_same = match (&self.value, value) {
             (AnswerValue::Option(old), AnswerValue::Option(new)) => old == new,
@@ -174,7 +178,8 @@ impl Answer {
         (value, note, basis, evidence) == (&other.value, &other.note, &other.basis, &other.evidence)
     }
 
-    /// Returns the day of a test or of evidence that is later than `today`, if there is one. Such a day is a mistake.
+    /// Returns the day of a test or of evidence that is later than `today`, if there is one. Such a
+    /// day is a mistake.
     pub fn future_day(&self, today: Date) -> Option<Date> {
         self.test_days(None).into_iter().find(|it| *it > today)
     }
@@ -198,7 +203,8 @@ pub struct AnswerVersion {
 }
 
 impl AnswerVersion {
-    /// Returns the answer as scores and signatures see it, whichever free text this device can read.
+    /// Returns the answer as scores and signatures see it, whichever free text this device can
+    /// read.
     pub fn scored(&self) -> Option<&Arc<Answer>> {
         self.level.as_ref().or(self.answer.as_ref())
     }

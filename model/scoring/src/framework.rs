@@ -1,10 +1,12 @@
 //! Framework packs: dimensions, questions, scales, scoring rules and tiers as data.
 //!
-//! **Invariant:** every [`Framework`] has passed all checks of [`check`]: ids are unique, references point to existing
-//! parts, numbers are exact, and the rules cover missing and “not applicable” answers. A framework that this program
-//! stored is not checked again when it is loaded.
+//! **Invariant:** every [`Framework`] has passed all checks of [`check`]: ids are unique,
+//! references point to existing parts, numbers are exact, and the rules cover missing and “not
+//! applicable” answers. A framework that this program stored is not checked again when it is
+//! loaded.
 //!
-//! A *pack* is the content of a framework file ([`Pack`]). A [`Framework`] is a checked pack with its hash.
+//! A *pack* is the content of a framework file ([`Pack`]). A [`Framework`] is a checked pack with
+//! its hash.
 
 mod asking;
 pub mod canonical;
@@ -56,8 +58,9 @@ pub type ExtraKeys = BTreeMap<String, serde_json::Value>;
 
 /// Returns `text` in `language`, else in English, else in any language. Empty if there is no text.
 ///
-/// Use it for texts outside a pack, and to compare frameworks in a common language. To show a text of a pack, use
-/// [`Pack::localized`] or [`Pack::in_english`], which also fall back to the pack's original language.
+/// Use it for texts outside a pack, and to compare frameworks in a common language. To show a text
+/// of a pack, use [`Pack::localized`] or [`Pack::in_english`], which also fall back to the pack's
+/// original language.
 pub fn in_language<'a>(text: &'a LocalizedText, language: &str) -> &'a str {
     let found = text.get(language).or_else(|| text.get("en")).or_else(|| text.values().next());
     found.map_or("", String::as_str)
@@ -69,7 +72,8 @@ pub struct Framework {
     pack: Pack,
     canonical: Arc<[u8]>,
     hash: FrameworkHash,
-    /// Path to each node: the index in `Pack::nodes`, followed by an index in `Node::children` for each level below.
+    /// Path to each node: the index in `Pack::nodes`, followed by an index in `Node::children` for
+    /// each level below.
     paths: BTreeMap<NodeId, Box<[usize]>>,
     /// Place of each question by its priority, from 0.
     places: BTreeMap<NodeId, usize>,
@@ -98,13 +102,14 @@ impl Framework {
         Self { places: framework.find_places(), ..framework }
     }
 
-    /// Returns the canonical bytes. Equal content has equal bytes, and parsing them returns the same framework.
+    /// Returns the canonical bytes. Equal content has equal bytes, and parsing them returns the
+    /// same framework.
     pub fn canonical_bytes(&self) -> Vec<u8> {
         self.canonical.to_vec()
     }
 
-    /// Returns the framework with `language` preferred for its texts. English replaces missing texts. Ids, rules and
-    /// hash stay the same.
+    /// Returns the framework with `language` preferred for its texts. English replaces missing
+    /// texts. Ids, rules and hash stay the same.
     pub fn in_language(self: &Arc<Self>, language: &str) -> Arc<Self> {
         if self.pack.language.as_deref() == self.pack.preferred_language(language) {
             return Arc::clone(self);
@@ -119,7 +124,8 @@ impl Framework {
         self.pack.language = self.pack.preferred_language(language).map(str::to_owned);
     }
 
-    /// Returns `text` in the language of [`in_language`](Self::in_language), else as [`Pack::in_english`] does.
+    /// Returns `text` in the language of [`in_language`](Self::in_language), else as
+    /// [`Pack::in_english`] does.
     pub fn localized<'a>(&self, text: &'a LocalizedText) -> &'a str {
         self.pack.localized(text)
     }
@@ -246,7 +252,8 @@ pub struct Pack {
     /// Open questions whose answers belong near the top of a report.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub featured: Vec<NodeId>,
-    /// The questions in which a gap does most harm, the worst first. Those that aren't essential count as important.
+    /// The questions in which a gap does most harm, the worst first. Those that aren't essential
+    /// count as important.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub priorities: Vec<NodeId>,
     /// Typical obstacles, each with the rule by which it applies.
@@ -270,14 +277,15 @@ pub struct Pack {
     /// Unknown keys.
     #[serde(flatten)]
     pub extra: ExtraKeys,
-    /// Language that [`localized`](Self::localized) prefers to English. It isn't part of the content.
+    /// Language that [`localized`](Self::localized) prefers to English. It isn't part of the
+    /// content.
     #[serde(skip)]
     pub language: Option<String>,
 }
 
 impl Pack {
-    /// Returns whether a question with `tags` belongs to at least one of `baselines`. Unknown baselines are ignored. If
-    /// no baseline remains, every question belongs.
+    /// Returns whether a question with `tags` belongs to at least one of `baselines`. Unknown
+    /// baselines are ignored. If no baseline remains, every question belongs.
     pub fn is_in_baselines(&self, baselines: &BTreeSet<Name>, tags: &[String]) -> bool {
         let mut known = baselines.iter().filter_map(|it| self.baselines.get(it)).peekable();
         known.peek().is_none() || known.any(|it| tags.iter().any(|tag| it.tags.contains(tag)))
@@ -294,8 +302,8 @@ impl Pack {
         preferred.map_or_else(|| self.in_english(text), String::as_str)
     }
 
-    /// Returns `text` in English, else in the original language, else in any language. The result doesn't depend on the
-    /// preferred language, so it is the same on every device.
+    /// Returns `text` in English, else in the original language, else in any language. The result
+    /// doesn't depend on the preferred language, so it is the same on every device.
     pub fn in_english<'a>(&self, text: &'a LocalizedText) -> &'a str {
         let original = || self.languages.first().and_then(|it| text.get(it));
         let found = text.get("en").or_else(original).or_else(|| text.values().next());
@@ -385,7 +393,8 @@ impl Node {
         "question".to_owned()
     }
 
-    /// Returns the guidance if a guest needs it. Beside described levels or an open question, it is meant for assessors.
+    /// Returns the guidance if a guest needs it. Beside described levels or an open question, it is
+    /// meant for assessors.
     pub fn guidance_for_guests(&self) -> Option<&LocalizedText> {
         (self.anchors.is_empty() && self.scale.is_some()).then_some(&self.guidance)
     }
@@ -465,7 +474,8 @@ pub struct Scale {
     /// Number of each level as shown to users, lowest level first. The default is 1, 2, 3 ….
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub numbers: Vec<usize>,
-    /// Lowest and highest value that options may have. If left out, these are the values of the lowest and highest option.
+    /// Lowest and highest value that options may have. If left out, these are the values of the
+    /// lowest and highest option.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub range: Option<(Exact, Exact)>,
     /// Option that means “not applicable”.
@@ -639,8 +649,9 @@ impl Relation {
         }
     }
 
-    /// Combines two relations: `self` from a first requirement to a second one, and `next` from the second to a third.
-    /// Returns the relation from the first to the third; `None` if the two don't imply one.
+    /// Combines two relations: `self` from a first requirement to a second one, and `next` from the
+    /// second to a third. Returns the relation from the first to the third; `None` if the two don't
+    /// imply one.
     ///
     /// If A asks for more than B, and B for less than C, then A and C overlap: both contain B.
     #[must_use]

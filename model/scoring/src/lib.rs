@@ -1,19 +1,22 @@
-//! Frameworks, answers and scoring: the part of Muster's model that needs neither members nor documents.
+//! Frameworks, answers and scoring: the part of Muster's model that needs neither members nor
+//! documents.
 //!
-//! Every command parses a framework and scores a review, so this package is optimised in a development build too.
-//! Unit tests have everything that they call optimised a second time, so tests that parse or score are in `tests`.
+//! Every command parses a framework and scores a review, so this package is optimised in a
+//! development build too. Unit tests have everything that they call optimised a second time, so
+//! tests that parse or score are in `tests`.
 //!
-//! **Invariant:** no input or output, no clock and no randomness. No result depends on floating-point numbers or on the
-//! order of a hash map.
+//! **Invariant:** no input or output, no clock and no randomness. No result depends on
+//! floating-point numbers or on the order of a hash map.
 //!
 //! # From answers to a tier
 //!
-//! 1. A [`Framework`](framework::Framework) is a checked pack: a tree of questions, their scales, and the rules for
-//!    scores and tiers. The rules are data, so a new framework needs no code.
-//! 2. [`ScoringInputs`](self::score::ScoringInputs) holds everything else that a result depends on: answers, decisions,
-//!    checks, targets, and the day on which evidence is judged.
-//! 3. [`score_review`](self::score::score_review) gives each question one value. A check outranks a decision, and a decision
-//!    outranks the answers. Scores and tiers follow from those values, as [exact fractions](muster_base::exact::Exact).
+//! 1. A [`Framework`](framework::Framework) is a checked pack: a tree of questions, their scales,
+//!    and the rules for scores and tiers. The rules are data, so a new framework needs no code.
+//! 2. [`ScoringInputs`](self::score::ScoringInputs) holds everything else that a result depends on:
+//!    answers, decisions, checks, targets, and the day on which evidence is judged.
+//! 3. [`score_review`](self::score::score_review) gives each question one value. A check outranks a
+//!    decision, and a decision outranks the answers. Scores and tiers follow from those values, as
+//!    [exact fractions](muster_base::exact::Exact).
 //!
 //! Scoring can't fail. If answers are missing, the outcome says so. [`advice`] reads an
 //! outcome to find out what to improve and what to discuss.

@@ -2,9 +2,11 @@
 //!
 //! 1. Answers of several respondents are combined into one value per question (`respondents`).
 //! 2. Measures are computed from these values (`measure`).
-//! 3. Ladders compare measures and answers with the conditions of their rungs, such as tiers (`ladder`).
+//! 3. Ladders compare measures and answers with the conditions of their rungs, such as tiers
+//!    (`ladder`).
 //!
-//! **Invariant:** scoring uses exact numbers and no clock. Equal inputs give an equal [`ReviewOutcome`], to the byte.
+//! **Invariant:** scoring uses exact numbers and no clock. Equal inputs give an equal
+//! [`ReviewOutcome`], to the byte.
 //!
 //! The *main ladder* is the first ladder that is computed for the whole framework.
 
@@ -58,7 +60,8 @@ pub fn score_review(framework: &Framework, inputs: &ScoringInputs) -> ReviewOutc
     live::LiveScoring::new(scheme, inputs).build_outcome(framework, inputs)
 }
 
-/// Rates each of `questions` by itself, even if it depends on another one. Those without a level are left out.
+/// Rates each of `questions` by itself, even if it depends on another one. Those without a level
+/// are left out.
 pub fn rate_questions<'a>(
     framework: &Framework,
     inputs: &ScoringInputs,
@@ -88,22 +91,28 @@ pub struct ScoringInputs {
     pub agreed: BTreeMap<NodeId, AnswerValue>,
     /// Checks that count. Each replaces the answers and the agreed answer of its question.
     pub checks: BTreeMap<NodeId, Check>,
-    /// Ratings of a finished review that today's rules wouldn't give. Each replaces all other inputs of its question.
+    /// Ratings of a finished review that today's rules wouldn't give. Each replaces all other
+    /// inputs of its question.
     pub signed_ratings: BTreeMap<NodeId, Rating>,
-    /// Ratings that stay as they were in the previous review. Each replaces the answers of its question.
+    /// Ratings that stay as they were in the previous review. Each replaces the answers of its
+    /// question.
     pub kept_ratings: BTreeMap<NodeId, Rating>,
-    /// Name of each member's role in the workspace, for frameworks that ignore answers about one's own role.
+    /// Name of each member's role in the workspace, for frameworks that ignore answers about one's
+    /// own role.
     pub roles: BTreeMap<MemberId, String>,
-    /// Questions with a conflict: a respondent's answer, or the agreed one, was edited concurrently on two devices.
+    /// Questions with a conflict: a respondent's answer, or the agreed one, was edited concurrently
+    /// on two devices.
     pub conflicts: BTreeSet<NodeId>,
-    /// Questions that are assigned to a respondent. They are only counted, for [`Coverage::assigned`].
+    /// Questions that are assigned to a respondent. They are only counted, for
+    /// [`Coverage::assigned`].
     pub assigned: Arc<BTreeSet<NodeId>>,
-    /// Facts by name: numbers that are entered for a review apart from its questions, such as open audit findings.
+    /// Facts by name: numbers that are entered for a review apart from its questions, such as open
+    /// audit findings.
     pub facts: BTreeMap<String, Exact>,
     /// Target option by question. Questions without one aim at the best option.
     pub targets: BTreeMap<NodeId, OptionId>,
-    /// Baselines that narrow the framework; empty for the whole framework. Answers to questions outside all of them
-    /// don't count.
+    /// Baselines that narrow the framework; empty for the whole framework. Answers to questions
+    /// outside all of them don't count.
     pub baselines: BTreeSet<Name>,
     /// Questions that are left out. Like those outside the baselines, they don't count.
     pub left_out: BTreeSet<NodeId>,
@@ -118,7 +127,8 @@ pub struct ScoringInputs {
 impl ScoringInputs {
     /// Returns the days from `day` to the day of the result; negative if `day` is later.
     ///
-    /// One day later counts as the same day: the day of the result is in UTC, and the local date may be ahead of it.
+    /// One day later counts as the same day: the day of the result is in UTC, and the local date
+    /// may be ahead of it.
     pub fn age_of(&self, day: Date) -> i64 {
         let age = self.as_of.days_since_epoch() - day.days_since_epoch();
         if age == -1 { 0 } else { age }
@@ -155,7 +165,8 @@ impl ScoringInputs {
         self.answers.get(question).map(Arc::as_ref)
     }
 
-    /// Returns the questions whose answers may differ from `other`; `None` if anything but answers differs.
+    /// Returns the questions whose answers may differ from `other`; `None` if anything but answers
+    /// differs.
     fn questions_changed_since<'a>(&'a self, other: &'a Self) -> Option<BTreeSet<&'a NodeId>> {
         let Self {
             answers,
@@ -182,7 +193,8 @@ impl ScoringInputs {
             && (left_out, imported, imported_targets)
                 == (&other.left_out, &other.imported, &other.imported_targets)
             && (targets, baselines, as_of) == (&other.targets, &other.baselines, &other.as_of);
-        // Answers that share memory are equal. Others are treated as changed without comparing them.
+        // Answers that share memory are equal. Others are treated as changed without comparing
+        // them.
         let may_differ = |one: Option<&Arc<QuestionAnswers>>,
                           other: Option<&Arc<QuestionAnswers>>| {
             !one.zip(other).is_some_and(|(one, other)| Arc::ptr_eq(one, other))
@@ -197,7 +209,8 @@ impl ScoringInputs {
     }
 }
 
-/// The result of a review: its tier, all figures, and their explanation. Texts for users call it *result*.
+/// The result of a review: its tier, all figures, and their explanation. Texts for users call it
+/// *result*.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ReviewOutcome {
     /// The framework that was applied.
@@ -214,7 +227,8 @@ pub struct ReviewOutcome {
     pub ladders: Vec<LadderOutcome>,
     /// Numbers of answered questions and respondents.
     pub coverage: Coverage,
-    /// Worst and best tier that are possible with the missing answers; `None` if no answer is missing.
+    /// Worst and best tier that are possible with the missing answers; `None` if no answer is
+    /// missing.
     pub provisional: Option<ProvisionalTiers>,
     /// Combined value of each question, with its source.
     pub questions: BTreeMap<NodeId, QuestionOutcome>,
@@ -324,7 +338,8 @@ pub struct LadderOutcome {
     pub rungs: Vec<RungOutcome>,
     /// The rung whose conditions prevent a higher result, if there is one.
     pub stopped_by: Option<RungId>,
-    /// Worst and best rung that are possible with the missing answers; `None` if no answer is missing here.
+    /// Worst and best rung that are possible with the missing answers; `None` if no answer is
+    /// missing here.
     pub provisional: Option<ProvisionalTiers>,
 }
 
@@ -384,7 +399,8 @@ pub struct ProvisionalTiers {
 #[derive(Debug, Clone, PartialEq)]
 pub struct QuestionOutcome {
     pub value: QuestionValue,
-    /// Position of the level reached among the options of the scale; for a value between two levels, of the lower one.
+    /// Position of the level reached among the options of the scale; for a value between two
+    /// levels, of the lower one.
     pub option: Option<usize>,
     /// Source of the value: `agreed answer`, `median of 3`, `one answer` …
     pub how: ValueExplanation,
@@ -415,7 +431,8 @@ pub enum QuestionValue {
     Blank,
 }
 
-/// Returns a short hash of the tier and the scores of `outcome`, to tell whether a summary is out of date.
+/// Returns a short hash of the tier and the scores of `outcome`, to tell whether a summary is out
+/// of date.
 pub fn result_mark(outcome: &ReviewOutcome) -> String {
     let tier = outcome.tier.as_ref().map(|it| it.id.to_string());
     let overall = outcome.overall().map(|it| &it.value);

@@ -1,7 +1,7 @@
 //! Action plan of an assessment: actions with their fields, history and order.
 //!
-//! An action is a set of fields. A new value replaces the values that its author saw. Concurrent values are a conflict
-//! until the field is set again.
+//! An action is a set of fields. A new value replaces the values that its author saw. Concurrent
+//! values are a conflict until the field is set again.
 
 mod estimate;
 pub(crate) mod follow_up;
@@ -114,7 +114,8 @@ impl ActionState {
         matches!(self, Self::Done(_) | Self::Dropped(_))
     }
 
-    /// Returns the day on which it was done or dropped; `None` if it is open, or the day is unknown.
+    /// Returns the day on which it was done or dropped; `None` if it is open, or the day is
+    /// unknown.
     pub fn closed_on(self) -> Option<Date> {
         match self {
             Self::Open | Self::InProgress => None,
@@ -247,7 +248,8 @@ impl ActionEntry {
         }
     }
 
-    /// Returns whether a person has nothing to choose between the two. Muster sets the day of a tick, the review and the aim.
+    /// Returns whether a person has nothing to choose between the two. Muster sets the day of a
+    /// tick, the review and the aim.
     fn agrees_with(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Status(one), Self::Status(other)) => one.status_name() == other.status_name(),
@@ -437,8 +439,8 @@ impl Action {
         }
     }
 
-    /// Builds an action from the current values of its fields. Returns `None` if it has no title or was removed. If a
-    /// field has several values, the first counts.
+    /// Builds an action from the current values of its fields. Returns `None` if it has no title or
+    /// was removed. If a field has several values, the first counts.
     pub fn from_entries(
         id: ActionId,
         current_values: BTreeMap<ActionField, Vec<AuthoredEntry>>,
@@ -522,13 +524,15 @@ impl Action {
         }
     }
 
-    /// Returns whether a field had this value before, or initially. A sheet that was exported earlier may still contain it.
+    /// Returns whether a field had this value before, or initially. A sheet that was exported
+    /// earlier may still contain it.
     pub fn had_entry(&self, entry: &ActionEntry) -> bool {
         Self::cleared_entry(entry.field()).as_ref() == Some(entry)
             || self.history.iter().any(|it| it.written.entry == *entry)
     }
 
-    /// Returns the `entries` that differ from the current values of `action`, or from the initial values if it is new.
+    /// Returns the `entries` that differ from the current values of `action`, or from the initial
+    /// values if it is new.
     pub fn changed_entries(
         action: Option<&Self>,
         mut entries: Vec<ActionEntry>,
@@ -537,7 +541,8 @@ impl Action {
         entries
     }
 
-    /// Returns whether `entry` differs from the current value of `action`, or from the initial value if it is new.
+    /// Returns whether `entry` differs from the current value of `action`, or from the initial
+    /// value if it is new.
     pub(crate) fn is_change(action: Option<&Self>, entry: &ActionEntry) -> bool {
         match action {
             Some(action) => *entry != action.current_entry(entry.field()),
@@ -545,7 +550,8 @@ impl Action {
         }
     }
 
-    /// Returns whether `member` is responsible for it, and so may report its status without the right to plan.
+    /// Returns whether `member` is responsible for it, and so may report its status without the
+    /// right to plan.
     pub fn is_assigned_to(&self, member: Option<MemberId>) -> bool {
         member.is_some_and(|it| self.owner == Some(ActionAssignee::Member(it)))
     }
@@ -569,8 +575,8 @@ impl Action {
         (self.added_at(), row, self.title.clone(), self.id)
     }
 
-    /// Returns the id for an action in a table: 80 bits of `random`, followed by `row`. The actions of a table are added
-    /// at the same time, so only their ids keep their order.
+    /// Returns the id for an action in a table: 80 bits of `random`, followed by `row`. The actions
+    /// of a table are added at the same time, so only their ids keep their order.
     pub fn id_for_row(random: ActionId, row: usize) -> ActionId {
         let prefix = u128::from_be_bytes(*random.as_bytes()) & (u128::MAX << 48);
         let row = u16::try_from(row).unwrap_or(u16::MAX);

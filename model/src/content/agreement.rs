@@ -27,7 +27,8 @@ pub struct Agreement {
     pub reason: String,
     /// Members who disagree, with their statements.
     pub dissent: Vec<(MemberId, String)>,
-    /// The members' answers it was based on: member, and edit that wrote the answer. Empty if nobody had answered.
+    /// The members' answers it was based on: member, and edit that wrote the answer. Empty if
+    /// nobody had answered.
     pub based_on: Vec<(MemberId, EditId)>,
 }
 

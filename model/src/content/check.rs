@@ -1,7 +1,7 @@
 //! The checks of a series.
 //!
-//! A check is stored once: with the review in which it was made, or after which. Reviews have an order, so a retest
-//! replaces its predecessor without a clock.
+//! A check is stored once: with the review in which it was made, or after which. Reviews have an
+//! order, so a retest replaces its predecessor without a clock.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,7 +18,8 @@ use muster_scoring::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Stands for the review of checks that precede all reviews, because theirs wasn't copied into this workspace.
+/// Stands for the review of checks that precede all reviews, because theirs wasn't copied into this
+/// workspace.
 pub const BEFORE_ALL_REVIEWS: ReviewId = ReviewId::from_bytes([0; 16]);
 
 /// The place of a check relative to its review, the earliest first.
@@ -58,15 +59,16 @@ pub type LatestChecks = BTreeMap<NodeId, SeriesCheck>;
 /// All checks in a dossier.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct StoredChecks {
-    /// The checks that were recorded concurrently in each place. An empty list withdraws the check before it.
+    /// The checks that were recorded concurrently in each place. An empty list withdraws the check
+    /// before it.
     pub(crate) places: BTreeMap<(ReviewId, CheckStage), BTreeMap<NodeId, Vec<Check>>>,
     /// Reviews into which format 3 copied all earlier checks that still counted.
     pub(crate) complete_copies: BTreeSet<ReviewId>,
 }
 
 impl StoredChecks {
-    /// Returns the latest checks; of concurrent ones, the lowest. `ordinal` gives the position of a review, or `None` to
-    /// leave out a place.
+    /// Returns the latest checks; of concurrent ones, the lowest. `ordinal` gives the position of a
+    /// review, or `None` to leave out a place.
     pub(crate) fn latest(
         &self,
         framework: &Framework,
@@ -106,7 +108,8 @@ impl StoredChecks {
     }
 }
 
-/// Returns the one of `checks` with the lowest level. Levels that `question` doesn't have are ignored.
+/// Returns the one of `checks` with the lowest level. Levels that `question` doesn't have are
+/// ignored.
 pub(crate) fn lowest_check<'a>(
     framework: &Framework,
     question: &NodeId,

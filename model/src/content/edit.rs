@@ -107,8 +107,8 @@ pub enum Edit {
         /// Unit of analysis.
         scope: String,
     },
-    /// Continues an assessment with another version of its framework. Creates a new assessment with the targets,
-    /// baselines and open actions that still fit.
+    /// Continues an assessment with another version of its framework. Creates a new assessment with
+    /// the targets, baselines and open actions that still fit.
     Migrate {
         /// The assessment to continue.
         from: AssessmentId,
@@ -127,8 +127,9 @@ pub enum Edit {
         /// Assigned dimensions or questions, by member.
         assignments: Vec<(MemberId, NodeId)>,
     },
-    /// Creates an assessment and opens its first review. This is one edit because the review needs the assessment's id,
-    /// which is known only once it is written. The last four fields are those of [`Self::OpenReview`].
+    /// Creates an assessment and opens its first review. This is one edit because the review needs
+    /// the assessment's id, which is known only once it is written. The last four fields are those
+    /// of [`Self::OpenReview`].
     OpenFirstReview {
         /// [`Self::CreateAssessment`] or [`Self::Migrate`]; any other edit is refused.
         create: Box<Self>,
@@ -162,9 +163,11 @@ pub enum Edit {
     Submit(ReviewId),
     /// Reveals all answers to all members.
     Reveal(ReviewId),
-    /// Lets the answers count that a member submitted too late for the reveal. Those of a guest are submitted first.
+    /// Lets the answers count that a member submitted too late for the reveal. Those of a guest are
+    /// submitted first.
     AcceptLate { review: ReviewId, member: MemberId },
-    /// Finishes a review as it stands. One with a date, as imports and copies have, gets no signature.
+    /// Finishes a review as it stands. One with a date, as imports and copies have, gets no
+    /// signature.
     CloseReview(ReviewId),
     /// Corrects a name. A scope may become empty.
     Rename {
@@ -192,10 +195,11 @@ pub enum Edit {
         /// The role from now on.
         role: Role,
     },
-    /// Removes a member with all their devices, or leaves the workspace if it is the user. Their earlier answers stay.
+    /// Removes a member with all their devices, or leaves the workspace if it is the user. Their
+    /// earlier answers stay.
     Remove(MemberId),
-    /// Removes a member, unless that has happened, and excludes their answers from all reviews that are neither signed
-    /// nor closed.
+    /// Removes a member, unless that has happened, and excludes their answers from all reviews that
+    /// are neither signed nor closed.
     RemoveWithAnswers(MemberId),
     /// Revokes a device that was lost, stolen or is no longer used.
     RevokeDevice(DeviceId),
@@ -207,7 +211,8 @@ pub enum Edit {
     ReplaceRecoveryCode,
     /// Accepts or declines the late work of a member.
     DecideWork { member: MemberId, decision: WorkDecision },
-    /// Follows the side of a dispute that begins with this operation; `None` confirms the current side.
+    /// Follows the side of a dispute that begins with this operation; `None` confirms the current
+    /// side.
     ChooseSide(Option<EnvelopeId>),
     /// Changes which members are asked to sign off a review.
     AskToSign {
@@ -217,7 +222,8 @@ pub enum Edit {
         /// Members who are no longer asked.
         remove: Vec<MemberId>,
     },
-    /// Opens a review with the user's and guests' answers in the previous one, and with its summary and requested decision.
+    /// Opens a review with the user's and guests' answers in the previous one, and with its summary
+    /// and requested decision.
     ExtendReview {
         /// An [`Edit::OpenReview`].
         open: Box<Self>,
@@ -230,8 +236,9 @@ pub enum Edit {
         /// Optional note.
         note: String,
     },
-    /// Reveals a review if it is open, and finishes it. This is one edit because the reveal sets the day of the result,
-    /// and so the fingerprint to sign. If that day changes a figure, the review is only revealed.
+    /// Reveals a review if it is open, and finishes it. This is one edit because the reveal sets
+    /// the day of the result, and so the fingerprint to sign. If that day changes a figure, the
+    /// review is only revealed.
     Finish {
         review: ReviewId,
         /// Fingerprint of the result that the signer saw before the reveal.
@@ -242,7 +249,8 @@ pub enum Edit {
 }
 
 impl Edit {
-    /// Returns the review whose answers, agreed answers, comments or signatures the edit changes, if it does.
+    /// Returns the review whose answers, agreed answers, comments or signatures the edit changes,
+    /// if it does.
     pub fn changed_review(&self) -> Option<ReviewId> {
         let (Self::Answer { review, .. }
         | Self::Guest(
@@ -293,8 +301,8 @@ impl Edit {
 /// Answers and targets of a review that was made with another tool.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ImportedContent {
-    /// Answers by the name of the guest who gave them; `None` for those of the table itself, which are stored in the
-    /// user's lane. Unknown guests are added.
+    /// Answers by the name of the guest who gave them; `None` for those of the table itself, which
+    /// are stored in the user's lane. Unknown guests are added.
     pub answers: BTreeMap<Option<String>, BTreeMap<NodeId, Answer>>,
     /// Target levels of questions or groups.
     pub targets: BTreeMap<NodeId, OptionId>,
@@ -302,11 +310,13 @@ pub struct ImportedContent {
     pub file: String,
     /// Lowest and highest value of the file's own scale, if it is known.
     pub scale: Option<(String, String)>,
-    /// The file's own numbers for questions or groups. The levels in `answers` and `targets` follow from them.
+    /// The file's own numbers for questions or groups. The levels in `answers` and `targets` follow
+    /// from them.
     pub numbers: Option<SourceNumbers>,
     /// Questions or groups that the file marks as out of scope.
     pub out_of_scope: BTreeSet<NodeId>,
-    /// Questions that are left out from this review on, each with the reason; `None` asks one again.
+    /// Questions that are left out from this review on, each with the reason; `None` asks one
+    /// again.
     pub left_out: BTreeMap<NodeId, Option<String>>,
     /// Changes to the plan. An action with a title is new, and results from this review.
     pub actions: Vec<(ActionId, ActionEntry)>,
@@ -365,7 +375,8 @@ pub enum GuestEdit {
     Remove { name: String, dimensions: Vec<NodeId> },
     /// Assigns questions to a guest whom the same changeset may add.
     AssignByName { name: String, review: ReviewId, nodes: Vec<NodeId> },
-    /// Keeps the way in which guests answer a review, and their addresses. Only facilitators and owners can read both.
+    /// Keeps the way in which guests answer a review, and their addresses. Only facilitators and
+    /// owners can read both.
     SetRoute {
         /// The review concerned.
         review: ReviewId,
@@ -387,7 +398,8 @@ pub enum GuestEdit {
         /// The day on which the guest gave them.
         date: Date,
     },
-    /// Like [`Self::Answer`] and then [`Self::Submit`], for a guest who has no id yet, because the same changeset adds them.
+    /// Like [`Self::Answer`] and then [`Self::Submit`], for a guest who has no id yet, because the
+    /// same changeset adds them.
     AnswerByName {
         name: String,
         review: ReviewId,

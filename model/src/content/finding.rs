@@ -1,7 +1,7 @@
 //! The stored form of a finding: a record, and an entry for each field that was changed since.
 //!
-//! Every edit writes the record again. So two people who take the same proposal store one finding, and an edit survives a
-//! concurrent deletion.
+//! Every edit writes the record again. So two people who take the same proposal store one finding,
+//! and an edit survives a concurrent deletion.
 
 use muster_base::{
     ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
@@ -58,7 +58,8 @@ pub struct Occasion {
     pub day: Date,
     /// `None` if unknown.
     pub by: Option<MemberId>,
-    /// The latest review of the series on that day. For a fix, the latest one that had rated its subject.
+    /// The latest review of the series on that day. For a fix, the latest one that had rated its
+    /// subject.
     pub review: ReviewId,
     /// Whether that review was finished already.
     pub is_after_review: bool,
@@ -102,7 +103,8 @@ pub struct FindingRecord {
     pub opened: Occasion,
     /// The questions behind it; may be empty.
     pub questions: Vec<NodeId>,
-    /// The lowest level that the first question had while the finding was open. `None` unless it fell short at first.
+    /// The lowest level that the first question had while the finding was open. `None` unless it
+    /// fell short at first.
     pub level: Option<OptionId>,
     pub severity: Severity,
     /// Whether a person chose the severity. Otherwise it follows the rating.
@@ -118,8 +120,8 @@ pub struct FindingRecord {
     /// `None` if it has always been open.
     pub change: Option<StateChange>,
     pub deleted: Option<Occasion>,
-    /// Actions that belong to it without a link: those that were planned for its gap before it was opened, and those that
-    /// format 3 tied to it by their question or origin.
+    /// Actions that belong to it without a link: those that were planned for its gap before it was
+    /// opened, and those that format 3 tied to it by their question or origin.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unlinked_actions: Vec<ActionId>,
 }

@@ -1,7 +1,9 @@
-//! *Free text*: what a person typed or said, such as notes, reasons, open answers, evidence, comments, dissent and addresses.
+//! *Free text*: what a person typed or said, such as notes, reasons, open answers, evidence,
+//! comments, dissent and addresses.
 //!
-//! Free text is stored apart from levels, under keys that are never published. Each [`Text`] has an envelope of its own and
-//! needs no other, so any of them can be erased. The snapshot joins those that this device may read to the levels.
+//! Free text is stored apart from levels, under keys that are never published. Each [`Text`] has an
+//! envelope of its own and needs no other, so any of them can be erased. The snapshot joins those
+//! that this device may read to the levels.
 //!
 //! **Invariant:** no score, fingerprint or signature depends on a [`Text`].
 
@@ -22,7 +24,8 @@ use crate::control::{FreeTextScope, FreeTextStream, op::Role};
 pub enum FreeTextEdit {
     /// Writes a note, with or without a level. For a guest, it is a note of an interview.
     Note { review: ReviewId, member: MemberId, question: NodeId, text: String },
-    /// Erases every version of the free text of an answer: the user's own, or a guest's. The level stays.
+    /// Erases every version of the free text of an answer: the user's own, or a guest's. The level
+    /// stays.
     Withdraw { review: ReviewId, member: MemberId, question: NodeId },
     /// Removes a member, unless that has happened, and erases all their free text.
     Erase(MemberId),
@@ -62,7 +65,8 @@ pub enum Subject {
     ActionComment(ActionId),
     /// The address of the request with this code.
     Address(String),
-    /// The free text that goes with the note on a request that has this id, such as the reason for declining.
+    /// The free text that goes with the note on a request that has this id, such as the reason for
+    /// declining.
     Contact(u64),
     /// An [`UnclearLine`].
     Unclear(LineTopic),
@@ -78,7 +82,8 @@ pub enum AnswerField {
     Evidence,
 }
 
-/// The payload of an envelope of free text, in postcard. The order of all fields and variants is the format.
+/// The payload of an envelope of free text, in postcard. The order of all fields and variants is
+/// the format.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TextContent {
     pub stream: FreeTextStream,
@@ -92,7 +97,8 @@ pub struct TextContent {
     pub level: Option<EditId>,
     /// Earlier versions. The text doesn't wait for them.
     pub replaces: Vec<EditId>,
-    /// Whether it also replaces the earlier versions by other devices, which its author couldn't decrypt.
+    /// Whether it also replaces the earlier versions by other devices, which its author couldn't
+    /// decrypt.
     pub replaces_sealed: bool,
 }
 
@@ -149,7 +155,8 @@ impl TextContent {
 /// One version of a note or other text, with its author.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Text {
-    /// Hash of author and payload. Only other texts name it, because it would confirm a guess at the content.
+    /// Hash of author and payload. Only other texts name it, because it would confirm a guess at
+    /// the content.
     pub id: EditId,
     pub author: DeviceId,
     pub content: TextContent,

@@ -20,7 +20,8 @@ pub type LastRatings = BTreeMap<NodeId, LastRating>;
 /// The state of a question at the end of a review.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LastRating<Levels = ChosenLevels> {
-    /// The level that each person chose last, in that review or before; `None` for “not applicable”.
+    /// The level that each person chose last, in that review or before; `None` for “not
+    /// applicable”.
     pub levels: Levels,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub agreed: Option<LastingAgreement>,

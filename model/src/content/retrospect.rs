@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 /// A review's comparison with those before it. It names no respondent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Retrospect {
-    /// The [`inputs_hash`](crate::snapshot::ReviewContent::inputs_hash) of the result that is compared, and from version 2 on a slash and that number.
+    /// The [`inputs_hash`](crate::snapshot::ReviewContent::inputs_hash) of the result that is
+    /// compared, and from version 2 on a slash and that number.
     pub about: String,
     /// Reviews before the previous one, oldest first.
     pub older: Vec<PastResult>,
@@ -65,11 +66,13 @@ pub enum Cause {
     Answers,
     /// A check found another level than the previous check.
     Recheck,
-    /// Other decisions, first checks, checks that no longer count, and numbers that a facilitator entered.
+    /// Other decisions, first checks, checks that no longer count, and numbers that a facilitator
+    /// entered.
     Judgement,
     /// One of the reviews was imported, so that nothing is known of its people.
     Source,
-    /// One of the reviews was signed with figures that today's rules don't give, or another edition has other tiers.
+    /// One of the reviews was signed with figures that today's rules don't give, or another edition
+    /// has other tiers.
     Rules,
     /// Causes that aren't progress, taken together.
     Other,
@@ -95,8 +98,8 @@ pub struct MovedQuestion {
 /// The difference between two results, split by cause.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Causes {
-    /// Each cause that moved the tier, the score or a rating, with what it added to the overall score. That is zero
-    /// unless both results have such a score.
+    /// Each cause that moved the tier, the score or a rating, with what it added to the overall
+    /// score. That is zero unless both results have such a score.
     pub parts: BTreeMap<Cause, Exact>,
     /// The causes that moved the tier.
     pub of_tier: BTreeSet<Cause>,

@@ -1,4 +1,5 @@
-//! The entries of a *signed copy*: the ratings, scores and tiers that are stored when a review is finished.
+//! The entries of a *signed copy*: the ratings, scores and tiers that are stored when a review is
+//! finished.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +13,8 @@ pub struct CopyHeader {
     /// The review whose [last ratings](super::last_ratings) it was rated with.
     pub builds_on: Option<ReviewId>,
     pub overall: NodeFigures,
-    /// Number of [parts](CopyPart). Further ones are left over from an earlier version of the review.
+    /// Number of [parts](CopyPart). Further ones are left over from an earlier version of the
+    /// review.
     pub parts: usize,
 }
 

@@ -1,4 +1,5 @@
-//! Splices: changes of a text, counted in Unicode scalars. Format 3 wrote the summary and findings with them.
+//! Splices: changes of a text, counted in Unicode scalars. Format 3 wrote the summary and findings
+//! with them.
 
 use serde::{Deserialize, Serialize};
 

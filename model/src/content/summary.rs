@@ -43,7 +43,8 @@ pub struct ListedFile {
     pub origin: FileOrigin,
 }
 
-/// The kind of entry to which a file is attached. It decides who may read the file; the kind with the most readers sorts first.
+/// The kind of entry to which a file is attached. It decides who may read the file; the kind with
+/// the most readers sorts first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FileOrigin {

@@ -1,20 +1,24 @@
 //! Folds a set of signed operations into members, invitations, reviews and keys.
 //!
-//! **Invariant:** folding is total and never fails, and the same operations give the same state in whatever
-//! order they arrived. An operation that is not allowed has no effect and stays in the log, with the reason.
+//! **Invariant:** folding is total and never fails, and the same operations give the same state in
+//! whatever order they arrived. An operation that is not allowed has no effect and stays in the
+//! log, with the reason.
 //!
-//! Two operations are *concurrent* if neither author had seen the other's. Such operations can affect each other: if
-//! Ana removes Ben while Ben, offline, invites Cleo, the invitation has no effect, even if it is read before the
-//! removal. So the history is read several times. Each *reading* starts from an empty state and applies all operations
-//! in the same order on every device, given what the previous readings found. Each step has a module that explains its
-//! rule:
+//! Two operations are *concurrent* if neither author had seen the other's. Such operations can
+//! affect each other: if Ana removes Ben while Ben, offline, invites Cleo, the invitation has no
+//! effect, even if it is read before the removal. So the history is read several times. Each
+//! *reading* starts from an empty state and applies all operations in the same order on every
+//! device, given what the previous readings found. Each step has a module that explains its rule:
 //!
-//! 1. `revocations`: read until the set of removals, revoked devices and role changes no longer changes.
-//! 2. `exemptions`: read again to keep late operations that an owner accepted or a reveal counted on.
+//! 1. `revocations`: read until the set of removals, revoked devices and role changes no longer
+//!    changes.
+//! 2. `exemptions`: read again to keep late operations that an owner accepted or a reveal counted
+//!    on.
 //!
-//! These steps are repeated only if a device presented a recovery code while another replaced it (see `recoveries`).
-//! Reviews need no step of their own, because a finish lists what counts (see `finishes` and `listed`).
-//! If owners remove each other, `disputes` chooses the operations that a device folds.
+//! These steps are repeated only if a device presented a recovery code while another replaced it
+//! (see `recoveries`). Reviews need no step of their own, because a finish lists what counts (see
+//! `finishes` and `listed`). If owners remove each other, `disputes` chooses the operations that a
+//! device folds.
 
 mod causal_index;
 mod descriptions;
@@ -68,10 +72,12 @@ pub use self::{
 use super::history_event::HistoryLine;
 use crate::control::op::{ControlEntry, DeviceCard};
 
-/// Statement that a joining device signed: it holds this invitation or recovery code, and this person uses it.
+/// Statement that a joining device signed: it holds this invitation or recovery code, and this
+/// person uses it.
 #[derive(Debug, Clone, Copy)]
 pub struct JoinClaim<'a> {
-    /// Public key of the secret that the device holds: that of the invitation, or of the recovery code.
+    /// Public key of the secret that the device holds: that of the invitation, or of the recovery
+    /// code.
     pub invite: &'a InviteId,
     /// Public keys and name of the joining device.
     pub card: &'a DeviceCard,
@@ -91,14 +97,15 @@ pub enum Claimant<'a> {
     Respondent(&'a super::op::ReplyClaim),
 }
 
-/// Checks the signatures of a [`JoinClaim`]. The first argument is the id of the operation that carries the claim, so
-/// that the result can be cached.
+/// Checks the signatures of a [`JoinClaim`]. The first argument is the id of the operation that
+/// carries the claim, so that the result can be cached.
 pub type VerifyClaimOf<'a> = &'a dyn Fn(EnvelopeId, &JoinClaim<'_>) -> bool;
 
-/// Folds the operations of `workspace` into its state. Never fails: a forbidden operation is logged with its
-/// [`RejectReason`], and one with a missing ancestor waits.
+/// Folds the operations of `workspace` into its state. Never fails: a forbidden operation is logged
+/// with its [`RejectReason`], and one with a missing ancestor waits.
 ///
-/// `verify_claim` checks the signatures of joining devices. It may be called several times for one operation.
+/// `verify_claim` checks the signatures of joining devices. It may be called several times for one
+/// operation.
 pub fn fold_history(
     workspace: WorkspaceId,
     entries: &BTreeMap<EnvelopeId, ControlEntry>,
@@ -152,7 +159,8 @@ fn settle_history(
         settle_revocations(Revocations::initial(entries), |it| read(it, &Exemptions::default()));
     let exemptions = Exemptions::find(&control, past, &revocations);
     if exemptions.accepted().next().is_some() {
-        // Accepted work changes the order of operations, so the revocations have to be settled again.
+        // Accepted work changes the order of operations, so the revocations have to be settled
+        // again.
         settle_revocations(revocations.restart(entries), |it| read(it, &exemptions)).0
     } else if control.has_removed_authors() {
         read(&revocations, &exemptions).0
@@ -174,7 +182,8 @@ struct FoldContext<'a> {
     verify_claim: VerifyClaimOf<'a>,
 }
 
-/// Reads the history with `read` until the revocations that have effect are those that were applied.
+/// Reads the history with `read` until the revocations that have effect are those that were
+/// applied.
 fn settle_revocations(
     mut revocations: Revocations,
     read: impl Fn(&Revocations) -> Reading,
@@ -197,8 +206,8 @@ fn read_operations(
     let mut effective_revocations = BTreeMap::new();
     let mut queue = OperationQueue::new(context.workspace, entries, context.exemptions);
     while let Some(entry) = queue.next() {
-        // An operation that some members can't decrypt is skipped, so that all devices get the same state. Its
-        // descendants are never released from the queue.
+        // An operation that some members can't decrypt is skipped, so that all devices get the same
+        // state. Its descendants are never released from the queue.
         if !control.is_readable_by_all(context.past, entry) {
             continue;
         }

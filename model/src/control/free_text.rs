@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 /// The name of an erased member. From the second on, a number follows.
 pub const ERASED_NAME: &str = "Former participant";
 
-/// The occasion of free text, which decides its [readers](crate::control::fold::ControlState::reads_free_text).
+/// The occasion of free text, which decides its
+/// [readers](crate::control::fold::ControlState::reads_free_text).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum FreeTextScope {
     /// The free text of a respondent's answers.

@@ -1,4 +1,5 @@
-//! Events of the control history: operations, described for people with the names that were valid at that time.
+//! Events of the control history: operations, described for people with the names that were valid
+//! at that time.
 //!
 //! The sentences are written elsewhere, in the language of the reader.
 
@@ -20,7 +21,8 @@ pub struct HistoryEvent {
     pub kind: EventKind,
 }
 
-/// Kind of an event. Strings are the names and titles of what the variant mentions, in that order; `None` if unknown.
+/// Kind of an event. Strings are the names and titles of what the variant mentions, in that order;
+/// `None` if unknown.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EventKind {
     /// Founded the workspace of this name.

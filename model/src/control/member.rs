@@ -15,8 +15,8 @@ pub struct Member {
     /// Current display name. A signed or closed review keeps the name of that time.
     pub name: String,
     pub role: Role,
-    /// Current devices, in the order of admission. They include a guest's stand-in devices; [`Self::own_devices`]
-    /// leaves those out.
+    /// Current devices, in the order of admission. They include a guest's stand-in devices;
+    /// [`Self::own_devices`] leaves those out.
     pub devices: Vec<DeviceCard>,
     /// Whether this is a guest: a member who never had a device of their own.
     pub guest: bool,
@@ -33,14 +33,15 @@ pub struct Member {
 }
 
 impl Member {
-    /// Returns the devices that the member uses in person. A guest has none, only stand-in devices: keys with which
-    /// facilitators sign the guest's answers.
+    /// Returns the devices that the member uses in person. A guest has none, only stand-in devices:
+    /// keys with which facilitators sign the guest's answers.
     pub fn own_devices(&self) -> impl Iterator<Item = &DeviceCard> {
         self.devices.iter().filter(|it| it.recorder.is_none())
     }
 }
 
-/// Permission to join, until it is used up, expired or revoked. The secret of its ticket isn't stored.
+/// Permission to join, until it is used up, expired or revoked. The secret of its ticket isn't
+/// stored.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Invite {
     pub id: InviteId,
@@ -50,13 +51,15 @@ pub struct Invite {
     pub member: Option<MemberId>,
     /// Dimensions the joiner is assigned.
     pub dimensions: Vec<NodeId>,
-    /// Not usable from then on. [`Self::WHILE_COLLECTING`] gives way to the time at which collecting ended.
+    /// Not usable from then on. [`Self::WHILE_COLLECTING`] gives way to the time at which
+    /// collecting ended.
     pub expires: Timestamp,
     /// Whether it was taken back. Members who joined before stay.
     pub revoked: bool,
     /// Devices that joined with it, with the operations that admitted them.
     pub joined: Vec<(DeviceId, AuthoredOperation)>,
-    /// Whether a device joined although the invitation was revoked or used up on another device at the same time.
+    /// Whether a device joined although the invitation was revoked or used up on another device at
+    /// the same time.
     ///
     /// The admission counts, and facilitators get a warning.
     pub exceeded: bool,
@@ -90,7 +93,8 @@ pub struct JoinRequest {
     pub reason: WaitReason,
 }
 
-/// Reason why a request to join needs a decision. If several hold, the first one in this list is named.
+/// Reason why a request to join needs a decision. If several hold, the first one in this list is
+/// named.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WaitReason {
     /// The invitation was withdrawn, or the device that made it was removed.
@@ -106,14 +110,16 @@ pub enum WaitReason {
     /// The person would be a facilitator or an owner.
     HigherRole,
     Expired,
-    /// The invitation lasts while a review collects answers, but that review seems to have been left open.
+    /// The invitation lasts while a review collects answers, but that review seems to have been
+    /// left open.
     Stale,
     /// Only the device that first invited the person admits them unasked, and it hasn't done so.
     InviterAway,
 }
 
 impl Invite {
-    /// The expiry of an invitation that lasts while the open reviews collect answers: the last day of the year 9999.
+    /// The expiry of an invitation that lasts while the open reviews collect answers: the last day
+    /// of the year 9999.
     pub const WHILE_COLLECTING: Timestamp = Timestamp(253_402_214_400_000);
 
     /// Returns whether it is neither used nor revoked. It may have expired.
@@ -121,8 +127,8 @@ impl Invite {
         self.joined.is_empty() && !self.revoked
     }
 
-    /// Returns whether the verification words are compared before the admission: for a higher role, and for a device of
-    /// a member other than the inviter.
+    /// Returns whether the verification words are compared before the admission: for a higher role,
+    /// and for a device of a member other than the inviter.
     pub fn needs_words(&self) -> bool {
         self.member.map_or(self.role > Role::Respondent, |it| it != self.by)
     }

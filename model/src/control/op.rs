@@ -1,13 +1,14 @@
 //! The operations of the control history, as they are signed.
 //!
-//! An operation states an intention, such as “remove this member”. Whether it has an effect is decided by the
-//! [fold](super::fold).
+//! An operation states an intention, such as “remove this member”. Whether it has an effect is
+//! decided by the [fold](super::fold).
 //!
-//! **Invariant:** the order of variants and fields is the format (postcard). New variants go right before
-//! [`ControlOp::Newer`], so that an older version can tell an unknown operation by its number.
+//! **Invariant:** the order of variants and fields is the format (postcard). New variants go right
+//! before [`ControlOp::Newer`], so that an older version can tell an unknown operation by its
+//! number.
 //!
-//! Each device also keeps its own *log*: the chain of all envelopes that it wrote. Operations that take rights away
-//! carry a [`LogCutoff`], which says up to which envelope that log still counts.
+//! Each device also keeps its own *log*: the chain of all envelopes that it wrote. Operations that
+//! take rights away carry a [`LogCutoff`], which says up to which envelope that log still counts.
 
 #[cfg(test)]
 mod tests;
@@ -36,8 +37,8 @@ pub struct ControlEntry {
 }
 
 impl ControlEntry {
-    /// Returns the control key that this operation introduces. The first operation introduces the one that it is sealed
-    /// with.
+    /// Returns the control key that this operation introduces. The first operation introduces the
+    /// one that it is sealed with.
     pub(super) fn named_key(&self) -> Option<KeyId> {
         if let ControlOp::ChangeKey { key, .. } = &self.body.op {
             return Some(*key);
@@ -83,8 +84,8 @@ impl ControlBody {
 
     /// Decodes the content of a control envelope.
     ///
-    /// If the operation or one of its fields is unknown, its parents and time are read, and the operation is
-    /// [`ControlOp::Newer`], so that later operations don't wait for it forever.
+    /// If the operation or one of its fields is unknown, its parents and time are read, and the
+    /// operation is [`ControlOp::Newer`], so that later operations don't wait for it forever.
     pub fn decode(bytes: &[u8]) -> Result<Self, ControlBodyError> {
         if let Ok((body, [])) = postcard::take_from_bytes::<Self>(bytes) {
             return Ok(body);
@@ -134,7 +135,8 @@ pub struct DeviceCard {
     pub endpoint: [u8; 32],
     /// Name that its user gave it.
     pub name: String,
-    /// Set for a guest's stand-in device: the real device that holds its keys and records the guest's answers.
+    /// Set for a guest's stand-in device: the real device that holds its keys and records the
+    /// guest's answers.
     pub recorder: Option<DeviceId>,
 }
 
@@ -163,7 +165,8 @@ pub struct RightsDigest(pub [u8; 32]);
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogCutoff {
     pub device: DeviceId,
-    /// The last envelopes that count, with all before them; several where the log forked, none where nothing counts.
+    /// The last envelopes that count, with all before them; several where the log forked, none
+    /// where nothing counts.
     pub heads: Vec<EnvelopeId>,
 }
 
@@ -188,7 +191,8 @@ pub enum Secrecy {
     Blind,
 }
 
-/// Date of a review that is entered afterwards. It decides the review's place in its series and the day of its result.
+/// Date of a review that is entered afterwards. It decides the review's place in its series and the
+/// day of its result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReviewDate {
     /// Day on which the review took place.
@@ -201,13 +205,15 @@ pub struct ReviewDate {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RevealedLane {
     pub member: MemberId,
-    /// The lane's key, which every member can read from here on; `None` if the author of the reveal doesn't have it.
+    /// The lane's key, which every member can read from here on; `None` if the author of the reveal
+    /// doesn't have it.
     pub key: Option<[u8; 32]>,
     /// The lane's heads that count: those submitted, and those the author saw.
     pub heads: Vec<EditId>,
 }
 
-/// Everything that counts in a finished review, and its result. Every signature under the review covers it.
+/// Everything that counts in a finished review, and its result. Every signature under the review
+/// covers it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignedState {
     /// The pinned heads of each lane that counts.
@@ -239,7 +245,8 @@ impl SignedState {
 pub struct Endorsement {
     /// Note by the signer; may be empty.
     pub note: String,
-    /// Signature of [`crate::snapshot::signing::SignatureClaim::signed_bytes`], which can be checked without the workspace.
+    /// Signature of [`crate::snapshot::signing::SignatureClaim::signed_bytes`], which can be
+    /// checked without the workspace.
     pub proof: Vec<u8>,
 }
 
@@ -256,7 +263,8 @@ pub enum RenameTarget {
     Review(ReviewId),
 }
 
-/// An intended change of members, keys, assessments or reviews. The fold decides whether it takes effect.
+/// An intended change of members, keys, assessments or reviews. The fold decides whether it takes
+/// effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ControlOp {
     /// Begins a workspace; its author becomes owner.
@@ -287,13 +295,15 @@ pub enum ControlOp {
     },
     /// Takes an invitation back.
     RevokeInvite { invite: InviteId },
-    /// Passes on the request of a device with a ticket, so that an authorised member can decide on it.
+    /// Passes on the request of a device with a ticket, so that an authorised member can decide on
+    /// it.
     Request {
         invite: InviteId,
         card: DeviceCard,
         /// The name they gave.
         name: String,
-        /// Signatures by the ticket's key and by the device, which prove that the requester holds both.
+        /// Signatures by the ticket's key and by the device, which prove that the requester holds
+        /// both.
         proof: Vec<u8>,
     },
     /// Admits a device under an invitation: a new member, or a further device of one.
@@ -302,7 +312,8 @@ pub enum ControlOp {
         card: DeviceCard,
         /// Name of the member (ignored for a further device).
         name: String,
-        /// Signatures by the ticket's key and by the device, which prove that the joiner holds both.
+        /// Signatures by the ticket's key and by the device, which prove that the joiner holds
+        /// both.
         proof: Vec<u8>,
     },
     /// Refuses a request.
@@ -340,10 +351,12 @@ pub enum ControlOp {
     /// Announces or publishes a key of a lane.
     LaneKey {
         review: ReviewId,
-        /// The member whose lane it is. Only they may announce a new key; any member may publish a known one.
+        /// The member whose lane it is. Only they may announce a new key; any member may publish a
+        /// known one.
         member: MemberId,
         key: KeyId,
-        /// The key itself, readable by all members. Only allowed in a review without secrecy, or after the reveal.
+        /// The key itself, readable by all members. Only allowed in a review without secrecy, or
+        /// after the reveal.
         open: Option<[u8; 32]>,
     },
     /// Submits one's lane as it is now.
@@ -351,12 +364,12 @@ pub enum ControlOp {
         review: ReviewId,
         /// Heads of the lane, as far as the author can read it.
         heads: Vec<EditId>,
-        /// Set if this device can't read all answers that the member's other devices submitted. This submission then
-        /// adds to theirs instead of replacing them.
+        /// Set if this device can't read all answers that the member's other devices submitted.
+        /// This submission then adds to theirs instead of replacing them.
         keeps_earlier: bool,
     },
-    /// Ends the collection: opens the lanes to all members, and names the answers that count. A further one adds late
-    /// answers.
+    /// Ends the collection: opens the lanes to all members, and names the answers that count. A
+    /// further one adds late answers.
     Reveal {
         review: ReviewId,
         /// Each respondent's lane.
@@ -397,11 +410,12 @@ pub enum ControlOp {
         /// The device, and the end of its log at the revocation.
         cutoff: LogCutoff,
     },
-    /// Admits a device that presents the recovery code, and makes its member an owner. The device itself writes this
-    /// operation, or any member on its behalf.
+    /// Admits a device that presents the recovery code, and makes its member an owner. The device
+    /// itself writes this operation, or any member on its behalf.
     Recover {
         card: DeviceCard,
-        /// Member whom a new device belongs to: one who is or was an owner. A known device stays with its member.
+        /// Member whom a new device belongs to: one who is or was an owner. A known device stays
+        /// with its member.
         owner: MemberId,
         /// Signatures of the recovery key and of the device.
         proof: Vec<u8>,
@@ -416,7 +430,8 @@ pub enum ControlOp {
     },
     /// Adds a signature to the state of a [`Self::Finish`].
     Sign { review: ReviewId, finish: EnvelopeId, signature: Endorsement },
-    /// Erases the free text of a review on every device. It names the envelopes, so that a correction can have new ones.
+    /// Erases the free text of a review on every device. It names the envelopes, so that a
+    /// correction can have new ones.
     EraseNotes { review: ReviewId, envelopes: Vec<EnvelopeId> },
     /// Corrects a name.
     Rename { of: RenameTarget, to: String },
@@ -430,30 +445,36 @@ pub enum ControlOp {
     RemoveReview { review: ReviewId },
     /// Brings back a review that was removed.
     RestoreReview { review: ReviewId },
-    /// Replaces the recovery code. Devices that know of this operation no longer accept the previous code.
+    /// Replaces the recovery code. Devices that know of this operation no longer accept the
+    /// previous code.
     ReplaceRecovery {
         /// Public keys of the new recovery code.
         recovery: DeviceCard,
     },
     /// Takes the answers of a removed member out of a review.
     ExcludeAnswers { review: ReviewId, member: MemberId },
-    /// States that a device which the author's member didn't admit is theirs, and so removes its mark.
+    /// States that a device which the author's member didn't admit is theirs, and so removes its
+    /// mark.
     ApproveDevice { device: DeviceId },
     /// Sets one of the two switches that say how members' devices sync.
     SetSync(SyncSwitch),
-    /// Erases envelopes with free text of `member` on every device. Only an owner erases what others wrote or recorded.
+    /// Erases envelopes with free text of `member` on every device. Only an owner erases what
+    /// others wrote or recorded.
     WithdrawFreeText { review: ReviewId, member: MemberId, envelopes: Vec<EnvelopeId> },
     /// Erases all free text of a removed member on every device, and hides their name.
     Erase { member: MemberId },
-    /// Accepts or declines envelopes that `device` wrote without knowing that it had lost the right to.
+    /// Accepts or declines envelopes that `device` wrote without knowing that it had lost the right
+    /// to.
     DecideWork { device: DeviceId, envelopes: Vec<EnvelopeId>, decision: WorkDecision },
-    /// Notes that the author knows these operations of other sides of a dispute, and doesn't follow them.
+    /// Notes that the author knows these operations of other sides of a dispute, and doesn't follow
+    /// them.
     ChooseSide { against: Vec<EnvelopeId> },
     /// Reopens a finished review. Its finishes stay signed.
     CorrectReview { review: ReviewId, reason: String },
     /// Gives up an unfinished correction, so that the review is finished as before.
     DiscardCorrection { review: ReviewId },
-    /// Announces the key and submits the answers of a device that replied to its invitation before it was admitted.
+    /// Announces the key and submits the answers of a device that replied to its invitation before
+    /// it was admitted.
     DeliverReply {
         invite: InviteId,
         /// The card with which the device asked to join.

@@ -20,7 +20,8 @@ pub const MAX_NOTE: usize = 2_000;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Assessment {
     pub id: AssessmentId,
-    /// Content hash of the pack, which is the key in [`Workspace::frameworks`](crate::snapshot::Workspace::frameworks).
+    /// Content hash of the pack, which is the key in
+    /// [`Workspace::frameworks`](crate::snapshot::Workspace::frameworks).
     pub framework: FrameworkHash,
     pub title: String,
     /// Unit of analysis.
@@ -43,8 +44,8 @@ pub enum ReviewState {
 
 /// Problem with a lane in a revealed or closed review.
 ///
-/// Every device compares the reveal with the submissions, so that a facilitator can't alter or leave out submitted
-/// answers unnoticed.
+/// Every device compares the reveal with the submissions, so that a facilitator can't alter or
+/// leave out submitted answers unnoticed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReviewAlarm {
     /// The reveal names other answers than were submitted. Those submitted count.
@@ -92,7 +93,8 @@ impl Amendment {
 pub enum AmendmentKind {
     /// A late submission counts. The reveal hadn't reached its author's device yet.
     AcceptedUnaware,
-    /// A late submission counts. The reveal had reached its author's device, so the other answers could be read there.
+    /// A late submission counts. The reveal had reached its author's device, so the other answers
+    /// could be read there.
     AcceptedAware,
     /// The answers of a removed member don't count.
     Excluded,
@@ -121,15 +123,16 @@ pub struct FixedNames {
 pub enum Visibility {
     /// All answers, and they may be passed on: the review has no secrecy, or is revealed.
     Shared,
-    /// All answers, but on screen only: the member is a facilitator or owner in a blind review that is still secret.
+    /// All answers, but on screen only: the member is a facilitator or owner in a blind review that
+    /// is still secret.
     Early,
     /// Only the member's own answers.
     OwnOnly,
 }
 
 impl Visibility {
-    /// Returns the visibility of a review for a member with `role`, which is `None` for a device without a member.
-    /// `reveal` is any trace of its reveal, if there was one.
+    /// Returns the visibility of a review for a member with `role`, which is `None` for a device
+    /// without a member. `reveal` is any trace of its reveal, if there was one.
     pub(crate) fn new<T>(secrecy: Secrecy, reveal: Option<&T>, role: Option<Role>) -> Self {
         if secrecy == Secrecy::Open || reveal.is_some() {
             Self::Shared

@@ -1,7 +1,7 @@
 //! Takes the free text out of new answers, and joins stored texts to their levels.
 //!
-//! A note stays when the level changes. Each text names the level that it was written for, so that a level which was
-//! pinned, signed or replaced is shown with the free text of its time.
+//! A note stays when the level changes. Each text names the level that it was written for, so that
+//! a level which was pinned, signed or replaced is shown with the free text of its time.
 
 use std::{
     cell::LazyCell,
@@ -49,7 +49,8 @@ impl AnswerFreeText {
         found
     }
 
-    /// Returns the current versions of a field, the latest first. Texts whose level fails `fits` are ignored.
+    /// Returns the current versions of a field, the latest first. Texts whose level fails `fits`
+    /// are ignored.
     fn current(
         &self,
         question: &NodeId,
@@ -61,7 +62,8 @@ impl AnswerFreeText {
         current_versions(versions).into_iter().rev().take(MAX_CONCURRENT).collect()
     }
 
-    /// Returns the note on `question` that remains without a level: one from an interview, or from before any level.
+    /// Returns the note on `question` that remains without a level: one from an interview, or from
+    /// before any level.
     pub fn independent_note(&self, question: &NodeId) -> Option<&str> {
         let note = *self.current(question, AnswerField::Note, &|_| true).first()?;
         (note.content.level.is_none() || is_confidential(note)).then_some(&note.content.text)
@@ -74,7 +76,8 @@ impl AnswerFreeText {
             .map_or("", |it| &it.content.text)
     }
 
-    /// Returns the texts that store the free text of `answer` in `stream`. Unchanged free text needs none.
+    /// Returns the texts that store the free text of `answer` in `stream`. Unchanged free text
+    /// needs none.
     pub fn changed_texts(
         &self,
         stream: FreeTextStream,
@@ -139,8 +142,8 @@ impl AnswerFreeText {
         replaced
     }
 
-    /// Returns `text` as the successor of all versions of its field. Otherwise, erasing the version in between would make
-    /// an older one current again.
+    /// Returns `text` as the successor of all versions of its field. Otherwise, erasing the version
+    /// in between would make an older one current again.
     pub fn replacing_all(&self, text: TextContent) -> TextContent {
         let Subject::Answer(question, field) = &text.subject else { return text };
         let replaces = self.versions(question, *field).iter().map(|it| it.id).collect();
@@ -198,7 +201,8 @@ impl AnswerFreeText {
         answers
     }
 
-    /// Returns the answers of `lane` as of `heads`. Those that are still among the `current` ones have the current free text.
+    /// Returns the answers of `lane` as of `heads`. Those that are still among the `current` ones
+    /// have the current free text.
     pub(crate) fn answers_at(
         &self,
         lane: Lane<'_>,
@@ -211,7 +215,8 @@ impl AnswerFreeText {
             if let Some(same) = current.get(question).filter(|it| level_edits(it) == levels) {
                 state.clone_from(same);
             } else {
-                // A late edit from another device can have an earlier logical time, so only ancestors will do.
+                // A late edit from another device can have an earlier logical time, so only
+                // ancestors will do.
                 let earlier = LazyCell::new(|| lane.edits_until(question, heads));
                 self.join_state(question, state, &|it| earlier.contains(&it));
             }
@@ -246,7 +251,8 @@ impl AnswerFreeText {
         notes
     }
 
-    /// Adds the free text to the `levels` that were ever given to `question`. A changed note is an entry of its own.
+    /// Adds the free text to the `levels` that were ever given to `question`. A changed note is an
+    /// entry of its own.
     pub(crate) fn history(&self, question: &NodeId, levels: Vec<PastAnswer>) -> Vec<PastAnswer> {
         let notes = self.versions(question, AnswerField::Note);
         let mut history = Vec::new();
@@ -271,7 +277,8 @@ impl AnswerFreeText {
         history
     }
 
-    /// Adds the free text to each concurrent level. Concurrent notes on one level become conflicting answers.
+    /// Adds the free text to each concurrent level. Concurrent notes on one level become
+    /// conflicting answers.
     fn join_state(
         &self,
         question: &NodeId,
@@ -294,7 +301,8 @@ impl AnswerFreeText {
         state.conflicting_values.extend(rivals);
     }
 
-    /// Returns `version` with a text for each of [`FIELDS`]. Evidence counts only if its kind and date are the level's.
+    /// Returns `version` with a text for each of [`FIELDS`]. Evidence counts only if its kind and
+    /// date are the level's.
     fn join(version: &AnswerVersion, texts: [Option<&Text>; 3]) -> AnswerVersion {
         let Some(stored) = &version.answer else { return version.clone() };
         let level = Arc::clone(stored);
@@ -336,7 +344,8 @@ pub(crate) fn has_any_text(answer: &Answer, texts: &BTreeSet<String>) -> bool {
         .any(|it| !it.is_empty() && texts.contains(&it))
 }
 
-/// Returns the text that stores a field; `None` if the answer has no such field, or this device can't read it.
+/// Returns the text that stores a field; `None` if the answer has no such field, or this device
+/// can't read it.
 fn field_text(answer: &Answer, field: AnswerField) -> Option<String> {
     match field {
         AnswerField::Note => Some(answer.note.clone()),
@@ -360,7 +369,8 @@ fn has_field(level: &Answer, field: AnswerField) -> bool {
     }
 }
 
-/// Returns whether `text`, a field of `answer`, keeps a sentence or a piece of evidence of its `earlier` version.
+/// Returns whether `text`, a field of `answer`, keeps a sentence or a piece of evidence of its
+/// `earlier` version.
 fn repeats(answer: &Answer, text: &str, earlier: &TextContent) -> bool {
     if matches!(earlier.subject, Subject::Answer(_, AnswerField::Evidence)) {
         return earlier.evidence().iter().any(|it| answer.evidence.contains(it));
@@ -393,7 +403,8 @@ fn level_edits(state: &AnswerState) -> Vec<EditId> {
     edits
 }
 
-/// Returns whether `edit` is `last`, or has an earlier logical time. An edit's id begins with that time.
+/// Returns whether `edit` is `last`, or has an earlier logical time. An edit's id begins with that
+/// time.
 fn is_up_to(edit: EditId, last: EditId) -> bool {
     edit == last || edit.as_bytes().first_chunk::<4>() < last.as_bytes().first_chunk::<4>()
 }

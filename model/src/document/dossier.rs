@@ -1,8 +1,9 @@
 //! Dossiers: the shared decisions of one assessment.
 //!
-//! A dossier maps keys to texts, both JSON (see `entry`). It holds agreed answers, settings and the fields of
-//! actions. A key has several current values if devices wrote it concurrently; the first one counts. A closed review
-//! reads the dossier as of the *heads* (latest edits) that its closing names.
+//! A dossier maps keys to texts, both JSON (see `entry`). It holds agreed answers, settings and the
+//! fields of actions. A key has several current values if devices wrote it concurrently; the first
+//! one counts. A closed review reads the dossier as of the *heads* (latest edits) that its closing
+//! names.
 
 mod checks;
 mod entry;
@@ -65,11 +66,13 @@ pub enum DossierEdit {
     },
     /// Writes a field of an action.
     Plan { action: ActionId, entry: ActionEntry },
-    /// Writes the status of an action that is assigned to the author, who may have no right to plan.
+    /// Writes the status of an action that is assigned to the author, who may have no right to
+    /// plan.
     ReportStatus { action: ActionId, status: ActionState },
     /// Writes a follow-up.
     FollowUp(FollowUpEntry),
-    /// Adds requests to guests. Their secrets and addresses are sealed with `key`, which only facilitators have.
+    /// Adds requests to guests. Their secrets and addresses are sealed with `key`, which only
+    /// facilitators have.
     Requests { key: KeyId, sealed: String },
     /// Stores the comparison with earlier reviews that is about to be signed.
     Retrospect { review: ReviewId, retrospect: Box<Retrospect> },
@@ -83,8 +86,8 @@ pub enum DossierEdit {
     Ratings { review: ReviewId, number: usize, part: RatingsPart },
 }
 
-/// Settings by the review in which they were made (`None`: before the first review) and by key. Each has all its
-/// concurrent values; the first one counts.
+/// Settings by the review in which they were made (`None`: before the first review) and by key.
+/// Each has all its concurrent values; the first one counts.
 pub type SettingsPage = BTreeMap<(Option<ReviewId>, SettingKey), Vec<AuthoredValue<Setting>>>;
 
 /// Entries of a dossier with their current values, the value that counts first.
@@ -93,16 +96,17 @@ type DossierEntries = Vec<(DossierKey, Vec<AuthoredValue<String>>)>;
 impl Dossier<'_> {
     /// Returns whether an edit with the logical clock `start` may write an entry under `key`.
     ///
-    /// The key of requests contains the `start` of the edit that wrote it. All descendants of that edit have a higher
-    /// one, so none of them can overwrite them.
+    /// The key of requests contains the `start` of the edit that wrote it. All descendants of that
+    /// edit have a higher one, so none of them can overwrite them.
     pub(super) fn allows_key(key: &str, start: u32) -> bool {
         DossierKey::requests_id(key).is_none_or(|it| it.start == start)
     }
 
     /// Encodes `edits` as one [`DocumentEdit`]. The document only changes when that is applied.
     ///
-    /// Its only parents are the author's last edit and the edits whose values it replaces, not all heads. So if a
-    /// member is removed and their edits expire, unrelated edits by other members don't depend on them.
+    /// Its only parents are the author's last edit and the edits whose values it replaces, not all
+    /// heads. So if a member is removed and their edits expire, unrelated edits by other members
+    /// don't depend on them.
     pub fn prepare_edit(
         self,
         author: DeviceId,
@@ -132,7 +136,8 @@ impl Dossier<'_> {
         self.0.prepare_edit(at, parents, entries)
     }
 
-    /// Returns whether `edit` only reports the status of actions. Every member may write such an edit.
+    /// Returns whether `edit` only reports the status of actions. Every member may write such an
+    /// edit.
     ///
     /// The status “dropped” is excluded: only facilitators and owners may drop an action.
     pub fn only_reports_status(edit: &DocumentEdit) -> bool {
@@ -179,10 +184,11 @@ impl Dossier<'_> {
         edit.written_keys().filter_map(question).collect()
     }
 
-    /// Returns the agreed answers of `review`. `member_id_of` returns the member to whom a device belongs.
+    /// Returns the agreed answers of `review`. `member_id_of` returns the member to whom a device
+    /// belongs.
     ///
-    /// For a closed review, `heads` are those that the closing names. The agreed answers are then read as of these
-    /// heads, and later decisions are listed as late.
+    /// For a closed review, `heads` are those that the closing names. The agreed answers are then
+    /// read as of these heads, and later decisions are listed as late.
     pub fn review_page(
         self,
         review: ReviewId,
@@ -199,7 +205,8 @@ impl Dossier<'_> {
         }
         let stored = self.0.values(&DossierKey::Retrospect(review).to_text(), heads);
         page.retrospect = stored.first().and_then(|it| from_json(&it.value)).map(Arc::new);
-        // While one of `heads` is missing here, decisions from before the closing could be mistaken for late ones.
+        // While one of `heads` is missing here, decisions from before the closing could be mistaken
+        // for late ones.
         if heads.is_some_and(|it| self.0.has_edits(it)) {
             counted.extend(self.settings_and_fields(review, heads));
             let mut current = self.review_entries("agreed", review, None);
@@ -219,7 +226,8 @@ impl Dossier<'_> {
         page
     }
 
-    /// Returns the summary of `review` as of `heads`; `None` if there is none, or some of `heads` are missing.
+    /// Returns the summary of `review` as of `heads`; `None` if there is none, or some of `heads`
+    /// are missing.
     pub fn signed_summary(self, review: ReviewId, heads: &[EditId]) -> Option<SignedSummary> {
         if !self.0.has_edits(heads) {
             return None;
@@ -227,7 +235,8 @@ impl Dossier<'_> {
         from_json(&self.0.values(&DossierKey::Result(review).to_text(), Some(heads)).first()?.value)
     }
 
-    /// Returns `heads` and the edits that changed a setting of `review` after them, but before the claimed time `until`.
+    /// Returns `heads` and the edits that changed a setting of `review` after them, but before the
+    /// claimed time `until`.
     pub(crate) fn heads_until(
         self,
         review: ReviewId,
@@ -245,8 +254,8 @@ impl Dossier<'_> {
         edits.into_iter().collect()
     }
 
-    /// Returns every agreed answer that was ever written for `question` in `review`, in causal order, up to `heads` if
-    /// given.
+    /// Returns every agreed answer that was ever written for `question` in `review`, in causal
+    /// order, up to `heads` if given.
     ///
     /// A value of `None` means that the agreed answer was taken back.
     pub fn agreement_history(
@@ -276,8 +285,9 @@ impl Dossier<'_> {
         requests
     }
 
-    /// Returns the settings as of `heads`, or the current ones for `None`. A value that this version can't read is left
-    /// out, and so are those of other reviews that `review` can't inherit.
+    /// Returns the settings as of `heads`, or the current ones for `None`. A value that this
+    /// version can't read is left out, and so are those of other reviews that `review` can't
+    /// inherit.
     pub fn settings(self, review: Option<ReviewId>, heads: Option<&[EditId]>) -> SettingsPage {
         let mut page = SettingsPage::new();
         let own = review.into_iter().flat_map(|it| self.assembled_settings(it, heads));
@@ -320,7 +330,8 @@ fn add_agreements(
     }
 }
 
-/// Reads the current agreed answers of a question. Of those that say the same, only the first is kept.
+/// Reads the current agreed answers of a question. Of those that say the same, only the first is
+/// kept.
 fn distinct_agreements(values: &[AuthoredValue<String>]) -> Vec<AuthoredValue<Option<Agreement>>> {
     let mut distinct: Vec<AuthoredValue<Option<Agreement>>> = Vec::new();
     for it in values {
@@ -337,8 +348,8 @@ fn distinct_agreements(values: &[AuthoredValue<String>]) -> Vec<AuthoredValue<Op
     distinct
 }
 
-/// Returns whether `late` only keeps the numbers of findings, or puts a check or finding back as it was at the closing.
-/// A discarded correction leaves both behind.
+/// Returns whether `late` only keeps the numbers of findings, or puts a check or finding back as it
+/// was at the closing. A discarded correction leaves both behind.
 fn decides_nothing(late: &SharedDecision, review: ReviewId, at_closing: &SettingsPage) -> bool {
     let SharedDecision::Set(setting @ Setting::Judgement { key, value }) = late else {
         return false;
@@ -349,13 +360,15 @@ fn decides_nothing(late: &SharedDecision, review: ReviewId, at_closing: &Setting
         || (is_unchanged && matches!(key, JudgementKey::Check(_) | JudgementKey::Finding(_)))
 }
 
-/// Returns the decisions about `review` that are in the `current` entries and were written after the `earlier` ones.
+/// Returns the decisions about `review` that are in the `current` entries and were written after
+/// the `earlier` ones.
 fn later_decisions(
     review: ReviewId,
     earlier: &DossierEntries,
     current: &DossierEntries,
 ) -> Vec<AuthoredValue<SharedDecision>> {
-    // A current value is late unless the edit that wrote it also appears among the `earlier` entries.
+    // A current value is late unless the edit that wrote it also appears among the `earlier`
+    // entries.
     let known: BTreeSet<EditId> =
         earlier.iter().flat_map(|(_, values)| values).map(|it| it.edit).collect();
     let mut later = Vec::new();

@@ -1,14 +1,16 @@
 //! Edits: the changes to lanes and dossiers that devices send each other.
 //!
-//! A [`DocumentEdit`] is the stored form of a change to one document. The user's request, `edit::Edit`, becomes one or
-//! more of them, or an operation of the control history. [`InvalidEdit`] is the error for writing one on this device,
-//! and [`EditError`] for applying one that was received.
+//! A [`DocumentEdit`] is the stored form of a change to one document. The user's request,
+//! `edit::Edit`, becomes one or more of them, or an operation of the control history.
+//! [`InvalidEdit`] is the error for writing one on this device, and [`EditError`] for applying one
+//! that was received.
 //!
-//! An edit puts texts under keys; each such pair is an *entry*. Entries are numbered consecutively, like Automerge's
-//! operations. If an edit has `start` 5 and two entries, these are 5 and 6, and an edit with it as only parent has
-//! `start` 7.
+//! An edit puts texts under keys; each such pair is an *entry*. Entries are numbered consecutively,
+//! like Automerge's operations. If an edit has `start` 5 and two entries, these are 5 and 6, and an
+//! edit with it as only parent has `start` 7.
 //!
-//! An edit of a dossier may also splice texts. Each inserted or deleted character has a number too, after the entries.
+//! An edit of a dossier may also splice texts. Each inserted or deleted character has a number too,
+//! after the entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,18 +41,20 @@ const MAX_TEXT_OPERATIONS: usize = 40_000;
 /// An edit of a lane or dossier: texts to put under keys.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DocumentEdit {
-    /// Id: `start`, followed by a hash of stream, author and content. An edit therefore sorts after its ancestors.
+    /// Id: `start`, followed by a hash of stream, author and content. An edit therefore sorts after
+    /// its ancestors.
     pub id: EditId,
     /// The device that signed it.
     pub author: DeviceId,
     /// The latest edits that the author had seen; sorted, and each once.
     pub parents: Vec<EditId>,
-    /// Logical clock: the number of the first entry, which is one more than the highest number in the parents and
-    /// in the wordings of new texts.
+    /// Logical clock: the number of the first entry, which is one more than the highest number in
+    /// the parents and in the wordings of new texts.
     pub start: u32,
     /// The moment that the author claimed.
     pub at: Timestamp,
-    /// Keys and their texts, sorted by key. A slice, because most edits have one entry and a map would waste memory.
+    /// Keys and their texts, sorted by key. A slice, because most edits have one entry and a map
+    /// would waste memory.
     pub entries: Box<[(String, String)]>,
     pub(super) texts: Box<[TextEdit]>,
 }
@@ -62,8 +66,8 @@ pub(super) struct TextId(pub(super) String);
 /// Splices of one text. A list of these follows the [`EditContent`], unless it is empty.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct TextEdit {
-    /// The key that the text belongs to. The edit has to write it, so that all splices of a text are ancestors of the
-    /// key's current values.
+    /// The key that the text belongs to. The edit has to write it, so that all splices of a text
+    /// are ancestors of the key's current values.
     pub(super) key: String,
     pub(super) base: TextBase,
     /// In ascending order, and apart from each other.
@@ -90,7 +94,8 @@ impl TextBase {
         }
     }
 
-    /// Returns the number of operations that create the text: one for itself, and one for each character.
+    /// Returns the number of operations that create the text: one for itself, and one for each
+    /// character.
     fn operations(&self) -> usize {
         match self {
             Self::New { wording, .. } => wording.chars().count() + 1,
@@ -142,12 +147,13 @@ pub enum EditError {
     Missing(EditId),
     /// The bytes aren't an edit, or are larger than an edit may be.
     Unreadable,
-    /// It writes a key that such a document doesn't have, or one that belongs to another edit; or it splices a
-    /// text or a range that its parents don't have.
+    /// It writes a key that such a document doesn't have, or one that belongs to another edit; or
+    /// it splices a text or a range that its parents don't have.
     Misplaced,
     /// Its `start` isn't one more than the highest number in its parents.
     Misnumbered,
-    /// Its device has reached the limit of edits in this document, which bounds the memory that one author can take.
+    /// Its device has reached the limit of edits in this document, which bounds the memory that one
+    /// author can take.
     TooMany,
     /// Automerge can't apply it.
     Inapplicable,
@@ -171,7 +177,8 @@ impl DocumentEdit {
         self.entries.iter().map(|(key, _)| key.as_str())
     }
 
-    /// Reads an edit of `stream` that `author` signed, and checks all that doesn't depend on the document.
+    /// Reads an edit of `stream` that `author` signed, and checks all that doesn't depend on the
+    /// document.
     pub fn decode(stream: StreamId, author: DeviceId, bytes: &[u8]) -> Result<Self, EditError> {
         if bytes.len() > MAX_BYTES {
             return Err(EditError::Unreadable);

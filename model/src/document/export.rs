@@ -26,7 +26,8 @@ pub enum ExportedValue {
     Map(Vec<(String, Self)>),
 }
 
-/// Returns an Automerge file whose root map has `fields`, in one change made `at`; `None` if Automerge fails.
+/// Returns an Automerge file whose root map has `fields`, in one change made `at`; `None` if
+/// Automerge fails.
 pub fn export_document(fields: &[(String, ExportedValue)], at: Timestamp) -> Option<Vec<u8>> {
     // Different exports need different actors, and the model has no randomness.
     let actor = blake3::hash(&to_postcard(&(fields, at)));

@@ -18,7 +18,8 @@ impl DocumentKind {
     }
 }
 
-/// Returns whether `read`, which was parsed from the JSON `text`, has everything that the text says.
+/// Returns whether `read`, which was parsed from the JSON `text`, has everything that the text
+/// says.
 pub(super) fn is_fully_read(text: &str, read: Option<impl Serialize>) -> bool {
     let written = read.map(|it| to_json(&it));
     written.is_some_and(|it| it == text || says_all_of(&it, text))
@@ -33,7 +34,8 @@ fn says_all_of(read: &str, stored: &str) -> bool {
     parse(read).zip(parse(stored)).is_some_and(|(read, stored)| contains(&read, &stored))
 }
 
-/// Compares two values. `read` may have further fields, which got their defaults, and may lack empty ones.
+/// Compares two values. `read` may have further fields, which got their defaults, and may lack
+/// empty ones.
 fn contains(read: &Value, stored: &Value) -> bool {
     let is_empty =
         |it: &Value| it.is_null() || it == "" || it.as_array().is_some_and(Vec::is_empty);

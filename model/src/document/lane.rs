@@ -1,8 +1,8 @@
 //! Lanes: one respondent's answers in one review.
 //!
-//! A member's new device may be unable to decrypt the answers that their old device submitted. Its new answers then
-//! can't have the old ones as parents, and would look like conflicts once both are readable. So they carry a
-//! `ReplacementMark`, which says that they replace the old ones.
+//! A member's new device may be unable to decrypt the answers that their old device submitted. Its
+//! new answers then can't have the old ones as parents, and would look like conflicts once both are
+//! readable. So they carry a `ReplacementMark`, which says that they replace the old ones.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -27,7 +27,8 @@ use super::{
     shared_document::{ConcurrentValues, SharedDocument},
 };
 
-/// One respondent's answers in one review: a document with one entry per question, which holds its [level](Answer::to_level).
+/// One respondent's answers in one review: a document with one entry per question, which holds its
+/// [level](Answer::to_level).
 #[derive(Debug, Clone, Copy)]
 pub struct Lane<'a>(pub &'a SharedDocument);
 
@@ -49,11 +50,12 @@ struct StoredAnswer {
     recording: Option<Recording>,
 }
 
-/// Extra field in the JSON of an answer. It marks the answer as replacing an earlier one that the writing device
-/// couldn't decrypt.
+/// Extra field in the JSON of an answer. It marks the answer as replacing an earlier one that the
+/// writing device couldn't decrypt.
 #[derive(Deserialize)]
 struct ReplacementMark {
-    /// Heads of the submission that couldn't be decrypted. The values of this question as of these heads are replaced.
+    /// Heads of the submission that couldn't be decrypted. The values of this question as of these
+    /// heads are replaced.
     #[serde(default)]
     replaces_sealed: Vec<EditId>,
 }
@@ -70,10 +72,11 @@ impl Lane<'_> {
         self.prepare_replacement(at, answers, &[])
     }
 
-    /// Writes `answers` like [`Self::prepare_edit`], on a device that can't decrypt the submitted edits `sealed`.
+    /// Writes `answers` like [`Self::prepare_edit`], on a device that can't decrypt the submitted
+    /// edits `sealed`.
     ///
-    /// The new answers replace those in `sealed` to the same questions. Any other answers that this device hasn't seen
-    /// conflict with the new ones.
+    /// The new answers replace those in `sealed` to the same questions. Any other answers that this
+    /// device hasn't seen conflict with the new ones.
     pub fn prepare_replacement(
         self,
         at: Timestamp,
@@ -118,7 +121,8 @@ impl Lane<'_> {
         self.answer_at(question, None)
     }
 
-    /// Returns the answer to `question` as it was after the edits `at`, or the current one for `None`.
+    /// Returns the answer to `question` as it was after the edits `at`, or the current one for
+    /// `None`.
     pub(super) fn answer_at(self, question: &NodeId, at: Option<&[EditId]>) -> Option<AnswerState> {
         let values = self.drop_replaced(question.as_str(), self.0.values(question.as_str(), at));
         let mut values = values.iter().map(read_value);
@@ -155,7 +159,8 @@ impl Lane<'_> {
         answers.into_iter().collect()
     }
 
-    /// Removes from the concurrent `values` of `key` those that another value replaces through its [`ReplacementMark`].
+    /// Removes from the concurrent `values` of `key` those that another value replaces through its
+    /// [`ReplacementMark`].
     fn drop_replaced(self, key: &str, mut values: ConcurrentValues) -> ConcurrentValues {
         if values.len() < 2 {
             return values;
@@ -170,7 +175,8 @@ impl Lane<'_> {
 
     /// Returns every answer that was ever given to `question`, in causal order.
     ///
-    /// `counted` are the pinned heads of a revealed or closed review. Answers written after them are marked as late.
+    /// `counted` are the pinned heads of a revealed or closed review. Answers written after them
+    /// are marked as late.
     pub fn history(self, question: &NodeId, counted: Option<&[EditId]>) -> Vec<PastAnswer> {
         let key = question.as_str();
         let all = self.0.history(key, None);

@@ -1,17 +1,18 @@
 //! A document of texts under keys that several devices write offline: an Automerge document.
 //!
-//! Devices exchange Muster's own [`DocumentEdit`]s. Each device turns an edit into an Automerge *change*, and all get
-//! exactly the same bytes. Each entry of the edit becomes one Automerge *operation*.
+//! Devices exchange Muster's own [`DocumentEdit`]s. Each device turns an edit into an Automerge
+//! *change*, and all get exactly the same bytes. Each entry of the edit becomes one Automerge
+//! *operation*.
 //!
-//! Automerge requires the changes of one *actor* to form a single sequence, which a restored backup or a cloned machine
-//! would break. So each edit is an actor of its own: its id is the actor id, and the device is stored as the author.
-//! Edits of a cloned machine are then simply concurrent.
+//! Automerge requires the changes of one *actor* to form a single sequence, which a restored backup
+//! or a cloned machine would break. So each edit is an actor of its own: its id is the actor id,
+//! and the device is stored as the author. Edits of a cloned machine are then simply concurrent.
 //!
-//! An edit's id begins with the number of its first operation. An edit therefore sorts after its ancestors, and its
-//! change can be found from the id alone.
+//! An edit's id begins with the number of its first operation. An edit therefore sorts after its
+//! ancestors, and its change can be found from the id alone.
 //!
-//! Changes in Automerge's own format are never read from other devices. A hostile one of 77 bytes keeps the parser busy
-//! for hours, and one of 79 bytes aborts the process.
+//! Changes in Automerge's own format are never read from other devices. A hostile one of 77 bytes
+//! keeps the parser busy for hours, and one of 79 bytes aborts the process.
 
 mod texts;
 
@@ -35,13 +36,14 @@ use super::{
     edit::{EditContent, MAX_PARENTS, TextBase, TextEdit, count_operations, lowest_start},
 };
 
-/// Most edits that a document accepts from one device. A device that writes more is broken or hostile.
+/// Most edits that a document accepts from one device. A device that writes more is broken or
+/// hostile.
 ///
-/// Edits beyond the limit are refused in the order of arrival. Devices can therefore refuse different ones, until they
-/// rebuild the document from the log.
+/// Edits beyond the limit are refused in the order of arrival. Devices can therefore refuse
+/// different ones, until they rebuild the document from the log.
 pub(super) const MAX_EDITS_OF_DEVICE: usize = 10_000;
-/// An edit with several parents or with splices counts as this many edits towards [`MAX_EDITS_OF_DEVICE`], because
-/// Automerge may have to read the whole document to apply it.
+/// An edit with several parents or with splices counts as this many edits towards
+/// [`MAX_EDITS_OF_DEVICE`], because Automerge may have to read the whole document to apply it.
 pub(super) const MERGE_WEIGHT: usize = 5;
 /// This many operations on texts count as one more edit, which bounds the characters of one device.
 const TEXT_OPERATIONS_PER_EDIT: usize = 100;
@@ -67,8 +69,8 @@ pub struct SharedDocument {
     edits_of_device: BTreeMap<DeviceId, usize>,
 }
 
-/// Changes that are collected to be applied together, because each call to Automerge's `apply_changes` reads the whole
-/// document.
+/// Changes that are collected to be applied together, because each call to Automerge's
+/// `apply_changes` reads the whole document.
 #[derive(Default)]
 struct EditBatch {
     changes: Vec<Change>,
@@ -82,8 +84,8 @@ struct EditBatch {
 
 /// A linear chain of edits in a batch: each has the previous one as its only parent.
 ///
-/// A change must list the operations that it overwrites. Within a run these are known from `written` and from the
-/// document at `base`, so the batch needn't be applied after each edit.
+/// A change must list the operations that it overwrites. Within a run these are known from
+/// `written` and from the document at `base`, so the batch needn't be applied after each edit.
 struct EditRun {
     /// Latest changes in the document before the first edit of the run.
     base: Vec<AutomergeHash>,
@@ -175,8 +177,8 @@ impl SharedDocument {
         EditContent { parents, start, at, entries }.encode_with(texts)
     }
 
-    /// Applies `edits`, in any order, and returns those that were not applied. An edit that is here already changes
-    /// nothing.
+    /// Applies `edits`, in any order, and returns those that were not applied. An edit that is here
+    /// already changes nothing.
     pub fn apply_edits<'a>(
         &mut self,
         edits: impl IntoIterator<Item = &'a DocumentEdit>,
@@ -188,7 +190,8 @@ impl SharedDocument {
         self.apply_sorted(&edits)
     }
 
-    /// Applies `edits` to a copy of the document, so that an error or a panic in Automerge leaves the document intact.
+    /// Applies `edits` to a copy of the document, so that an error or a panic in Automerge leaves
+    /// the document intact.
     fn apply_sorted(&mut self, edits: &[&DocumentEdit]) -> BTreeMap<EditId, EditError> {
         let mut next = self.clone();
         let applied = catch_unwind(AssertUnwindSafe(|| next.try_edits(edits)));
@@ -197,8 +200,8 @@ impl SharedDocument {
                 *self = next;
                 refused
             }
-            // No edit is known to make Automerge fail. If a batch fails, each edit is retried alone, and refused if
-            // it fails again.
+            // No edit is known to make Automerge fail. If a batch fails, each edit is retried
+            // alone, and refused if it fails again.
             (_, [edit]) => BTreeMap::from([(edit.id, EditError::Inapplicable)]),
             (_, several) => several.chunks(1).flat_map(|it| self.apply_sorted(it)).collect(),
         }
@@ -335,8 +338,8 @@ impl SharedDocument {
         self.automerge.apply_changes(changes).map_err(|_err| EditError::Inapplicable)
     }
 
-    /// Returns the operations under `key` that the next edit of `run` overwrites: the values that were current for its
-    /// author.
+    /// Returns the operations under `key` that the next edit of `run` overwrites: the values that
+    /// were current for its author.
     fn overwritten_operations(&self, run: &EditRun, key: &str) -> Result<Vec<OpId>, EditError> {
         if let Some(last) = run.written.get(key) {
             return Ok(vec![last.clone()]);
@@ -346,7 +349,8 @@ impl SharedDocument {
         Ok(values.into_iter().filter_map(|(_, id)| operation_id(id)).collect())
     }
 
-    /// Converts the edits `at` to Automerge heads, skipping those that aren't here. `None` gives the current heads.
+    /// Converts the edits `at` to Automerge heads, skipping those that aren't here. `None` gives
+    /// the current heads.
     fn changes_at(&self, at: Option<&[EditId]>) -> Vec<AutomergeHash> {
         match at {
             Some(edits) => edits.iter().filter_map(|it| self.change_of(it)).collect(),
@@ -354,8 +358,9 @@ impl SharedDocument {
         }
     }
 
-    /// Returns the entries whose key begins with `prefix`, and whose remaining key `is_wanted`. The values are those as of
-    /// the edits `at`, or the current ones for `None`. Edits that are not here are ignored.
+    /// Returns the entries whose key begins with `prefix`, and whose remaining key `is_wanted`. The
+    /// values are those as of the edits `at`, or the current ones for `None`. Edits that are not
+    /// here are ignored.
     pub(super) fn entries(
         &self,
         prefix: &str,
@@ -391,7 +396,8 @@ impl SharedDocument {
         self.values_after(key, &self.changes_at(at))
     }
 
-    /// Returns the edits that wrote the current values of `key`, except for `edit` and its ancestors.
+    /// Returns the edits that wrote the current values of `key`, except for `edit` and its
+    /// ancestors.
     pub(super) fn unseen_by(&self, edit: Option<EditId>, key: &str) -> Vec<EditId> {
         let seen = self.values(key, Some(edit.as_slice()));
         let unseen = self.values(key, None).into_iter().filter(|it| !seen.contains(it));
@@ -418,8 +424,8 @@ impl SharedDocument {
         })
     }
 
-    /// Returns everything that was ever written under `key`, each value after those that its author had seen.
-    /// With `at`, the history ends at these edits.
+    /// Returns everything that was ever written under `key`, each value after those that its author
+    /// had seen. With `at`, the history ends at these edits.
     pub(super) fn history(&self, key: &str, at: Option<&[EditId]>) -> Vec<PastValue<String>> {
         self.history_until(key, self.values(key, at))
     }
@@ -445,7 +451,8 @@ impl SharedDocument {
         found.into_values().collect()
     }
 
-    /// Restores the output of [`Self::save`]; `None` if it is damaged. The bytes must never come from another device.
+    /// Restores the output of [`Self::save`]; `None` if it is damaged. The bytes must never come
+    /// from another device.
     pub fn load(kind: DocumentKind, bytes: &[u8]) -> Option<Self> {
         let automerge = Automerge::load(bytes).ok()?;
         let mut edits_of_device = BTreeMap::new();
@@ -509,7 +516,8 @@ fn automerge_author(device: DeviceId) -> Author<'static> {
 
 /// Encodes the author for the `extra_bytes` of a change: field type, length, device id.
 ///
-/// This is done by hand, because Automerge ignores `ExpandedChange::author` when it builds a change.
+/// This is done by hand, because Automerge ignores `ExpandedChange::author` when it builds a
+/// change.
 fn author_field(device: DeviceId) -> Vec<u8> {
     const AUTHOR: u8 = 1;
     const LENGTH: u8 = 32;

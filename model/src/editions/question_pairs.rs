@@ -1,8 +1,9 @@
-//! Pairs of corresponding questions in two versions of a framework, found by id, reference number and words.
+//! Pairs of corresponding questions in two versions of a framework, found by id, reference number
+//! and words.
 //!
-//! Next year's list may be renumbered, so the same id can belong to another question. Therefore equal words come first,
-//! and an equal id counts only if the words are similar too. The exception is a later version of the same pack, whose
-//! author keeps ids on purpose.
+//! Next year's list may be renumbered, so the same id can belong to another question. Therefore
+//! equal words come first, and an equal id counts only if the words are similar too. The exception
+//! is a later version of the same pack, whose author keeps ids on purpose.
 
 use std::{
     cell::RefCell,
@@ -67,7 +68,8 @@ pub(super) struct QuestionPairs {
 }
 
 impl QuestionPairs {
-    /// Pairs the questions of two versions. The last results are cached, because pages need them for each question.
+    /// Pairs the questions of two versions. The last results are cached, because pages need them
+    /// for each question.
     pub(super) fn new(before: &Framework, after: &Framework) -> Rc<Self> {
         let key = (before.hash(), after.hash());
         let cached = CACHE.with_borrow(|cache| {
@@ -115,7 +117,8 @@ struct PairingCandidate<'a> {
     parent_text: String,
 }
 
-/// Two questions that may correspond: their positions in [`QuestionMatcher::old`] and [`QuestionMatcher::new`].
+/// Two questions that may correspond: their positions in [`QuestionMatcher::old`] and
+/// [`QuestionMatcher::new`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct CandidatePair {
     old: usize,
@@ -143,8 +146,9 @@ impl<'a> QuestionMatcher<'a> {
         let language = new_pack.languages.iter().find(|it| old_pack.languages.contains(it));
         let share_language = language.is_some();
         let language = language.map_or("en", String::as_str);
-        // The later pack may have a crosswalk: rows that say which earlier question a later one replaces. `versions`
-        // links those, so they aren't paired here, unless the other version has a question with the same id.
+        // The later pack may have a crosswalk: rows that say which earlier question a later one
+        // replaces. `versions` links those, so they aren't paired here, unless the other version
+        // has a question with the same id.
         let rows = new_pack.mappings.iter().filter(|it| it.framework == old_pack.id);
         let connected: BTreeSet<(&str, &str)> =
             rows.map(|it| (it.node.as_str(), it.other.as_str())).collect();
@@ -171,8 +175,8 @@ impl<'a> QuestionMatcher<'a> {
         }
     }
 
-    /// Pairs the questions in rounds, from the strictest criterion to the weakest. Each round only considers the
-    /// questions that have no partner yet.
+    /// Pairs the questions in rounds, from the strictest criterion to the weakest. Each round only
+    /// considers the questions that have no partner yet.
     fn find_pairs(mut self) -> QuestionPairs {
         let same_id = |it: &PairingCandidate<'_>| Some(it.node.id.to_string());
         let reference = |it: &PairingCandidate<'_>| reference_of(it.node);
@@ -211,8 +215,8 @@ impl<'a> QuestionMatcher<'a> {
         self.accept_pairs(pairs);
     }
 
-    /// Adds pairs to the result, and removes their questions from the search. Of several pairs with the same question, the
-    /// first is accepted.
+    /// Adds pairs to the result, and removes their questions from the search. Of several pairs with
+    /// the same question, the first is accepted.
     fn accept_pairs(&mut self, pairs: impl IntoIterator<Item = CandidatePair>) {
         let mut paired_old = BTreeSet::new();
         let mut paired_new = BTreeSet::new();
@@ -235,8 +239,8 @@ impl<'a> QuestionMatcher<'a> {
         remove_paired(&mut self.new, &paired_new);
     }
 
-    /// Pairs questions with similar words, the most similar first. Questions with equal ids or reference numbers may
-    /// differ more.
+    /// Pairs questions with similar words, the most similar first. Questions with equal ids or
+    /// reference numbers may differ more.
     fn pair_similar(&mut self) {
         let old: Vec<&QuestionWords> = self.old.iter().map(|it| &it.words).collect();
         let new: Vec<&QuestionWords> = self.new.iter().map(|it| &it.words).collect();
@@ -276,7 +280,8 @@ impl<'a> QuestionMatcher<'a> {
         pairs
     }
 
-    /// Pairs questions with equal ids and different words, if the author of the pack keeps ids from version to version.
+    /// Pairs questions with equal ids and different words, if the author of the pack keeps ids from
+    /// version to version.
     fn pair_kept_ids(&mut self) {
         // If an id now belongs to another question, the list was renumbered.
         let is_renumbered = self.pairs.earlier.iter().any(|(new, (old, _))| {
@@ -290,9 +295,11 @@ impl<'a> QuestionMatcher<'a> {
     }
 }
 
-/// Returns the pairs of questions that are similar enough, and clearly more similar to each other than to the rest.
+/// Returns the pairs of questions that are similar enough, and clearly more similar to each other
+/// than to the rest.
 ///
-/// `similar` holds the similarity of questions, given by their positions in the old and the new list.
+/// `similar` holds the similarity of questions, given by their positions in the old and the new
+/// list.
 fn clearly_similar_pairs(
     similar: &BTreeMap<(usize, usize), u32>,
 ) -> Vec<(Reverse<u32>, CandidatePair)> {
@@ -335,7 +342,8 @@ impl BestScores {
     }
 }
 
-/// Returns the reference number of a question; `None` if it has none, or only a running number from the import.
+/// Returns the reference number of a question; `None` if it has none, or only a running number from
+/// the import.
 fn reference_of(question: &Node) -> Option<String> {
     let reference = &question.reference;
     (!reference.is_empty() && !has_generated_reference(question)).then(|| reference.to_lowercase())
@@ -365,8 +373,8 @@ fn list_questions<'a>(framework: &'a Framework, language: &str) -> Vec<PairingCa
     questions
 }
 
-/// Returns whether the reference of a question, such as `Q7`, is a sequence number from the import of a list without
-/// ids. Such a reference doesn't identify the same question in another list.
+/// Returns whether the reference of a question, such as `Q7`, is a sequence number from the import
+/// of a list without ids. Such a reference doesn't identify the same question in another list.
 fn has_generated_reference(question: &Node) -> bool {
     let digits = question.reference.strip_prefix('Q').unwrap_or_default();
     question.id.as_str().starts_with(super::GENERATED_ID_PREFIX) && digits.parse::<usize>().is_ok()

@@ -1,10 +1,12 @@
-//! Similarity of two questions, measured by their common words. Words that few questions have count more.
+//! Similarity of two questions, measured by their common words. Words that few questions have count
+//! more.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of compared words of a text.
 const MAX_WORDS: usize = 60;
-/// Maximum number of possible pairs (old times new questions). Beyond it, the search for similar ones is skipped.
+/// Maximum number of possible pairs (old times new questions). Beyond it, the search for similar
+/// ones is skipped.
 const MAX_PAIRS: usize = 4_000_000;
 /// Number of characters of a word that are compared, because word endings vary.
 const STEM_CHARS: usize = 6;
@@ -13,7 +15,8 @@ const MIN_PAIR_SIMILARITY: u32 = 500;
 /// Minimum similarity of two questions if one contains all words of the other, in thousandths.
 const CONTAINED_SIMILARITY: u32 = 800;
 
-/// Common words in English, German and French that are ignored. “Not” isn't included, because it changes the meaning.
+/// Common words in English, German and French that are ignored. “Not” isn't included, because it
+/// changes the meaning.
 ///
 /// They aren't in `assets/locales`: a new translation must not change which questions are matched.
 const STOP_WORDS: &str = " a an the is are be been was were do does did has have had can could will would should shall may \
@@ -38,7 +41,8 @@ pub(super) struct QuestionWords {
 }
 
 impl QuestionWords {
-    /// Reads a question. If the text begins with one of its `names`, an id or reference, that is ignored.
+    /// Reads a question. If the text begins with one of its `names`, an id or reference, that is
+    /// ignored.
     pub(super) fn new(text: &str, guidance: &str, names: [&str; 2]) -> Self {
         let text = text.trim();
         let rest = names.iter().filter(|it| !it.is_empty()).find_map(|it| text.strip_prefix(*it));
@@ -79,7 +83,8 @@ fn word_stems(words: &[String]) -> BTreeSet<String> {
     for word in words.iter().take(MAX_WORDS) {
         let letters: Vec<char> = word.chars().collect();
         if letters.iter().any(|it| ('\u{3040}'..='\u{9fff}').contains(it)) {
-            // Chinese and Japanese have no spaces between words, so pairs of characters are compared.
+            // Chinese and Japanese have no spaces between words, so pairs of characters are
+            // compared.
             stems.extend(letters.windows(2).map(|it| it.iter().collect::<String>()));
         } else if !STOP_WORDS.contains(&[" ", word, " "].concat()) {
             stems.insert(letters.into_iter().take(STEM_CHARS).collect());
@@ -114,8 +119,8 @@ impl WordRarity {
         stems.filter_map(|it| self.0.get(it)).sum()
     }
 
-    /// Returns the similarity of two sets of words, in thousandths: the weight of the shared words, divided by the mean
-    /// weight of the two sets.
+    /// Returns the similarity of two sets of words, in thousandths: the weight of the shared words,
+    /// divided by the mean weight of the two sets.
     fn similarity(&self, stems: &BTreeSet<String>, other_stems: &BTreeSet<String>) -> u32 {
         let weight = self.total_weight(stems.iter());
         let other_weight = self.total_weight(other_stems.iter());
@@ -124,8 +129,9 @@ impl WordRarity {
             return 0;
         }
         let share = 2000 * shared / (weight + other_weight);
-        // Two questions are nearly the same if one contains all words of the other. For that, the shorter one needs two
-        // words or more, and at least two fifths of the weight of the longer one.
+        // Two questions are nearly the same if one contains all words of the other. For that, the
+        // shorter one needs two words or more, and at least two fifths of the weight of the longer
+        // one.
         let smaller = weight.min(other_weight);
         let larger = weight.max(other_weight);
         let contains_other = shared == smaller
@@ -134,14 +140,15 @@ impl WordRarity {
         if contains_other { share.max(CONTAINED_SIMILARITY) } else { share }
     }
 
-    /// Returns the similarity of two questions, with or without their guidance, whichever is higher.
+    /// Returns the similarity of two questions, with or without their guidance, whichever is
+    /// higher.
     pub(super) fn pair_similarity(&self, one: &QuestionWords, other: &QuestionWords) -> u32 {
         self.similarity(&one.stems, &other.stems)
             .max(self.similarity(&one.stems_with_guidance, &other.stems_with_guidance))
     }
 
-    /// Returns pairs of questions that share at least half of their words: their positions in `old` and `new`, with their
-    /// similarity in thousandths.
+    /// Returns pairs of questions that share at least half of their words: their positions in `old`
+    /// and `new`, with their similarity in thousandths.
     pub(super) fn similar_pairs(
         &self,
         old: &[&QuestionWords],
@@ -156,8 +163,8 @@ impl WordRarity {
             words.stems.iter().for_each(|it| questions_by_stem.entry(it).or_default().push(index));
         }
         for (old_index, words) in old.iter().enumerate() {
-            // A question that shares half of these words has at least one from their rarer half. So only the questions
-            // with one of those words are compared.
+            // A question that shares half of these words has at least one from their rarer half. So
+            // only the questions with one of those words are compared.
             let mut stems: Vec<&String> = words.stems.iter().collect();
             stems.sort_by_key(|it| std::cmp::Reverse(self.0.get(*it)));
             let rare_count = stems.len().div_ceil(2) + 1;

@@ -1,4 +1,5 @@
-//! Scoring rules that differ between two versions of a framework. Because of them, equal answers may lead to another result.
+//! Scoring rules that differ between two versions of a framework. Because of them, equal answers
+//! may lead to another result.
 
 use std::collections::BTreeMap;
 

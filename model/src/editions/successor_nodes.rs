@@ -1,5 +1,5 @@
-//! Successors of questions, dimensions and other groups in a later version of a framework. The successor of a group is the
-//! group that has most of its questions.
+//! Successors of questions, dimensions and other groups in a later version of a framework. The
+//! successor of a group is the group that has most of its questions.
 
 use std::collections::BTreeMap;
 
@@ -68,9 +68,10 @@ impl<'a> SuccessorNodes<'a> {
 
     /// Returns the successor of a group.
     ///
-    /// That is the later group with the same id, if it kept any of the questions. Another group at the same depth takes
-    /// precedence if it got more of them, at least half, and they make up at least half of its own questions. So a
-    /// renamed “Staffing” is found again, but not one that was merged into a much larger group.
+    /// That is the later group with the same id, if it kept any of the questions. Another group at
+    /// the same depth takes precedence if it got more of them, at least half, and they make up at
+    /// least half of its own questions. So a renamed “Staffing” is found again, but not one that
+    /// was merged into a much larger group.
     pub(crate) fn successor_of_group(&self, id: &NodeId) -> Option<&'a NodeId> {
         let depth = self.before.depth(id)?;
         let questions = self.questions_below(id);

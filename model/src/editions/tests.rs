@@ -51,7 +51,8 @@ nodes:
       - {id: b3, assessable: true, scale: s, text: {en: b3}}
 "#;
 
-/// Returns a later version of the pack: a1 reworded, a2 split, b1 and b2 merged, b3 removed, and b5 added.
+/// Returns a later version of the pack: a1 reworded, a2 split, b1 and b2 merged, b3 removed, and b5
+/// added.
 fn later_pack() -> String {
     let nodes = PACK.find("nodes:").unwrap();
     let head = PACK.get(..nodes).unwrap().replace("version: \"1\"", "version: \"2\"");

@@ -29,7 +29,8 @@ use crate::{
 pub struct ChangeFinding {
     /// Any review of the series.
     pub review: ReviewId,
-    /// An id that isn't in the list adds a finding, in place of Muster's proposal for the same question.
+    /// An id that isn't in the list adds a finding, in place of Muster's proposal for the same
+    /// question.
     pub id: Name,
     /// Texts, questions and severity. An empty text brings the framework's wording back.
     pub entries: Vec<FindingEntry>,
@@ -109,7 +110,8 @@ fn checked_entry(framework: &Framework, mut entry: FindingEntry) -> Result<Findi
     Ok(entry)
 }
 
-/// Deletes a finding, or turns a proposal down. Its actions stay in the plan. One that Muster proposes to reopen stays fixed.
+/// Deletes a finding, or turns a proposal down. Its actions stay in the plan. One that Muster
+/// proposes to reopen stays fixed.
 ///
 /// # Errors
 ///

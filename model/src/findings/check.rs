@@ -32,7 +32,8 @@ use crate::{
 ///
 /// - the refusals of [`Permission::Judge`]
 /// - [`Refusal::Answer`] if the level, date or evidence would be invalid in an answer
-/// - [`Refusal::IncompleteCheck`] if `seen` is blank or the option isn't a level, and [`Refusal::TooLong`] for `seen`
+/// - [`Refusal::IncompleteCheck`] if `seen` is blank or the option isn't a level, and
+///   [`Refusal::TooLong`] for `seen`
 /// - [`Refusal::CheckSuperseded`] if the date is too early
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordCheck {
@@ -51,7 +52,8 @@ pub struct RecordCheck {
 }
 
 impl RecordCheck {
-    /// Returns the user's check of `question` that a new one would overwrite, in order to change it.
+    /// Returns the user's check of `question` that a new one would overwrite, in order to change
+    /// it.
     pub fn own(
         workspace: &Workspace,
         review: ReviewId,
@@ -85,7 +87,8 @@ impl Intent for RecordCheck {
         LimitedText::Finding.check_length(&seen, MAX_JUDGEMENT_TEXT)?;
         let by = context.workspace.me.ok_or(Refusal::NotAdmitted)?;
         let check = Check { level, method, seen, date, by, evidence: answer.evidence };
-        // With other words and another day it is a further check, and no correction of the stored one.
+        // With other words and another day it is a further check, and no correction of the stored
+        // one.
         let replaced = place.own.as_ref().filter(|it| it.date != date && it.seen != check.seen);
         if replaced.or(place.earlier.as_ref()).is_some_and(|it| it.date > date) {
             return Err(Refusal::CheckSuperseded);
@@ -99,7 +102,8 @@ impl Intent for RecordCheck {
     }
 }
 
-/// Withdraws the latest check of a question. If it was made in or after the latest review, the one that it replaced returns.
+/// Withdraws the latest check of a question. If it was made in or after the latest review, the one
+/// that it replaced returns.
 ///
 /// # Errors
 ///
@@ -189,7 +193,8 @@ impl<'a> CheckPlace<'a> {
         )
     }
 
-    /// Takes the finding that is proposed for the stored check, so that a retest doesn't make it vanish.
+    /// Takes the finding that is proposed for the stored check, so that a retest doesn't make it
+    /// vanish.
     fn take_proposal(&self, context: &IntentContext<'_>) -> Changeset {
         let list = context.workspace.findings(self.review);
         let proposal = list.findings.iter().find(|it| {

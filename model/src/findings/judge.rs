@@ -1,4 +1,5 @@
-//! Writing the facilitator's judgement: strengths, quotations, and what a report says about its authors.
+//! Writing the facilitator's judgement: strengths, quotations, and what a report says about its
+//! authors.
 
 use muster_base::ids::{NodeId, ReviewId};
 use muster_scoring::answer::{
@@ -18,8 +19,8 @@ use crate::{
     snapshot::{Review, Workspace},
 };
 
-/// Maximum length of a summary, an observation or a next step, in characters. More doesn't fit in the board
-/// summary.
+/// Maximum length of a summary, an observation or a next step, in characters. More doesn't fit in
+/// the board summary.
 pub const MAX_JUDGEMENT_TEXT: usize = 1_000;
 
 /// Sets texts of the judgement. An empty text takes one back.

@@ -7,8 +7,8 @@ use muster_base::{
 
 use super::clock_check::ClockDoubt;
 
-/// A consequence that the user may not expect. It is a line in a dialog of the window, and exit code 3 of a command
-/// without `--yes`.
+/// A consequence that the user may not expect. It is a line in a dialog of the window, and exit
+/// code 3 of a command without `--yes`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Caution {
     /// The step can't be undone, and the clock is far from the history.
@@ -17,7 +17,8 @@ pub enum Caution {
     PastDue(Date),
     /// All free text of the review with this title is erased for good.
     ErasesNotes(String),
-    /// These members haven't submitted. The reveal lets their answers count as far as they have arrived.
+    /// These members haven't submitted. The reveal lets their answers count as far as they have
+    /// arrived.
     UnsubmittedCount(Vec<MemberId>),
     /// These members haven't submitted, and their further answers won't count after the closing.
     UnsubmittedAtClosing(Vec<MemberId>),
@@ -35,7 +36,8 @@ pub enum Caution {
     LateSubmissions(Vec<MemberId>),
     /// These questions have two agreed answers. The one that counts now stays.
     ConflictingAgreements(ReviewId, Vec<NodeId>),
-    /// People disagree about this question and that many others, which have neither a decision nor a check.
+    /// People disagree about this question and that many others, which have neither a decision nor
+    /// a check.
     Disagreement(ReviewId, NodeId, usize),
     /// Answers to this question have changed since it was decided.
     DecisionOutdated(ReviewId, NodeId),
@@ -47,7 +49,8 @@ pub enum Caution {
     UnapprovedDevice(MemberId),
     /// The summary to sign was written for another result.
     SummaryOutdated,
-    /// The review with this title follows the one that is corrected, and may have repeated its answers.
+    /// The review with this title follows the one that is corrected, and may have repeated its
+    /// answers.
     LaterReview(String),
     /// This number of decisions arrived after the closing, and count in the next version.
     CountsLateDecisions(usize),
@@ -98,7 +101,8 @@ pub enum Caution {
     WorkOfRemovedDevice(MemberId),
     /// The late work of this member won't be offered again.
     DeclinesWork(MemberId),
-    /// This device will share everything with the side of a dispute that begins with this operation.
+    /// This device will share everything with the side of a dispute that begins with this
+    /// operation.
     FollowsSide(EnvelopeId),
     /// The member, who may be the user, is removed with all devices.
     Removal(MemberId),
@@ -113,9 +117,11 @@ pub enum Caution {
     },
     /// The answers of this member stop counting in the reviews that are neither signed nor closed.
     AnswersExcluded(MemberId),
-    /// Some changes are known to be missing here. Those of the removed devices won't count when they arrive.
+    /// Some changes are known to be missing here. Those of the removed devices won't count when
+    /// they arrive.
     ChangesMissing,
-    /// This version calculates other figures for the review than those that the signature will cover.
+    /// This version calculates other figures for the review than those that the signature will
+    /// cover.
     OtherResult(ReviewId),
     /// The device is revoked for good.
     Revocation(DeviceId),

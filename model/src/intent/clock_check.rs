@@ -1,7 +1,7 @@
 //! Compares a device's clock with the times in the workspace, before a step that can't be undone.
 //!
-//! Times never decide the order of operations. But evidence is judged on the day of the reveal, and reports show the
-//! days of signatures, so a wrong clock leaves a lasting mark.
+//! Times never decide the order of operations. But evidence is judged on the day of the reveal, and
+//! reports show the days of signatures, so a wrong clock leaves a lasting mark.
 
 use muster_base::time::{Date, Timestamp};
 
@@ -11,7 +11,8 @@ use crate::{
     snapshot::{Review, Workspace},
 };
 
-/// Longest pause in days that raises no doubt: well above half a year, and below a clock that is set to the next year.
+/// Longest pause in days that raises no doubt: well above half a year, and below a clock that is
+/// set to the next year.
 const MAX_PAUSE: i64 = 300;
 /// Number of days by which the next review may be overdue without raising a doubt.
 const MAX_DELAY: i64 = 90;
@@ -48,8 +49,8 @@ impl Workspace {
         if is_irreversible { self.clock_doubt(now) } else { None }
     }
 
-    /// Returns a doubt about the clock if `now` is far from the history of the running review, or else from the last
-    /// event.
+    /// Returns a doubt about the clock if `now` is far from the history of the running review, or
+    /// else from the last event.
     pub fn clock_doubt(&self, now: Timestamp) -> Option<ClockDoubt> {
         if let Some(review) = self.current_review().filter(|it| it.state != ReviewState::Closed) {
             return self.doubt_in_review(review, now);
@@ -75,7 +76,8 @@ impl Workspace {
 
 /// Returns the last of `days` that is reached from `start` without a long pause.
 ///
-/// The latest day alone wouldn't do: a device with a wrong clock may have written changes just before the step.
+/// The latest day alone wouldn't do: a device with a wrong clock may have written changes just
+/// before the step.
 fn last_connected_day(start: Date, mut days: Vec<Date>) -> Date {
     days.sort_unstable();
     days.into_iter().fold(start, |last, day| {

@@ -1,7 +1,8 @@
-//! The edits that follow when another person gets questions: a first estimate asks all questions, and a review that
-//! collects answers has a due date.
+//! The edits that follow when another person gets questions: a first estimate asks all questions,
+//! and a review that collects answers has a due date.
 //!
-//! **Invariant:** every [`Changeset`] and every invitation gets them here, so no intent or front end can leave them out.
+//! **Invariant:** every [`Changeset`] and every invitation gets them here, so no intent or front
+//! end can leave them out.
 
 use std::collections::BTreeSet;
 
@@ -30,7 +31,8 @@ impl Changeset {
         Self { implied: edits.len(), edits, cautions: Vec::new() }
     }
 
-    /// Returns the estimate that asks all questions from now on, although the user didn't request that.
+    /// Returns the estimate that asks all questions from now on, although the user didn't request
+    /// that.
     pub fn implied_continuation(&self) -> Option<ReviewId> {
         self.implied().find_map(|it| if let Edit::Set { review, .. } = it { *review } else { None })
     }
@@ -72,7 +74,8 @@ fn asks_other(workspace: &Workspace, review: &Review, edit: &Edit) -> bool {
     }
 }
 
-/// Returns whether a new person with `dimensions` has questions in `review`. One who only owns an action has none.
+/// Returns whether a new person with `dimensions` has questions in `review`. One who only owns an
+/// action has none.
 fn asks_newcomer(workspace: &Workspace, review: &Review, dimensions: &[NodeId]) -> bool {
     let has_any = || {
         let framework = workspace.framework_of(review);

@@ -94,7 +94,8 @@ impl TestWorkspace {
         self
     }
 
-    /// Adds [`ASSESSMENT`] with the default framework, and [`REVIEW`] without lanes, assignments or a result.
+    /// Adds [`ASSESSMENT`] with the default framework, and [`REVIEW`] without lanes, assignments or
+    /// a result.
     pub(crate) fn with_review(mut self, secrecy: Secrecy, state: ReviewState) -> Self {
         let framework = shipped_framework("five-dimensions").unwrap();
         let assessment = Assessment {

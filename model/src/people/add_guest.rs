@@ -128,11 +128,13 @@ impl Workspace {
     }
 }
 
-/// Adds a guest together with their answers, and submits these. The guest is assigned the questions that they answered.
+/// Adds a guest together with their answers, and submits these. The guest is assigned the questions
+/// that they answered.
 ///
 /// # Errors
 ///
-/// The refusals of [`AddGuest`] and [`Permission::Ask`], and [`Refusal::Answer`] for the first invalid answer.
+/// The refusals of [`AddGuest`] and [`Permission::Ask`], and [`Refusal::Answer`] for the first
+/// invalid answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ImportGuest {
     pub person: Contact,

@@ -1,4 +1,5 @@
-//! Decisions that a removal can leave to people: on late work, and on the side to follow in a dispute.
+//! Decisions that a removal can leave to people: on late work, and on the side to follow in a
+//! dispute.
 
 use muster_base::ids::{EnvelopeId, MemberId};
 

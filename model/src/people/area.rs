@@ -1,6 +1,7 @@
 //! Areas of work, the job titles that suggest them, and the questions that each sees at first hand.
 //!
-//! The lists are kept beside the packs, so they change no pack's hash. They only steer [sharing](super::sharing).
+//! The lists are kept beside the packs, so they change no pack's hash. They only steer
+//! [sharing](super::sharing).
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -48,7 +49,8 @@ impl Area {
         area
     }
 
-    /// Returns the nodes that people in this area can judge; none if `framework` has no list for it.
+    /// Returns the nodes that people in this area can judge; none if `framework` has no list for
+    /// it.
     pub fn nodes(self, framework: &Framework) -> BTreeSet<NodeId> {
         let list = LISTS.get(framework.pack().id.as_str()).and_then(|it| it.get(&self));
         list.into_iter().flat_map(|it| it.split(' ')).filter_map(|it| it.parse().ok()).collect()

@@ -56,12 +56,14 @@ impl Intent for SetRole {
 ///
 /// # Errors
 ///
-/// The refusals of [`Self::permission`], such as [`Refusal::LastOwner`] or [`Refusal::NothingToExclude`].
+/// The refusals of [`Self::permission`], such as [`Refusal::LastOwner`] or
+/// [`Refusal::NothingToExclude`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RemoveMember {
     /// Their answers go on counting.
     KeepAnswers(MemberId),
-    /// Their answers are taken out of the reviews that are neither signed nor closed. The member may be removed already.
+    /// Their answers are taken out of the reviews that are neither signed nor closed. The member
+    /// may be removed already.
     WithAnswers(MemberId),
 }
 

@@ -16,15 +16,17 @@ use crate::{
 
 /// Makes another person an owner: a deputy, or the user's successor.
 ///
-/// The user stays an owner, so that nothing is lost if the change never arrives. A member gets no recovery code: their
-/// own device makes one when they remove the user.
+/// The user stays an owner, so that nothing is lost if the change never arrives. A member gets no
+/// recovery code: their own device makes one when they remove the user.
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::ReplaceRecoveryCode`] and of [`SetRole`], and [`Refusal::LateWorkWaits`].
+/// The refusals of [`Permission::ReplaceRecoveryCode`] and of [`SetRole`], and
+/// [`Refusal::LateWorkWaits`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct MakeOwner {
-    /// `None` for a person who isn't a member. They get a bundle and a new code, which opens no earlier copy.
+    /// `None` for a person who isn't a member. They get a bundle and a new code, which opens no
+    /// earlier copy.
     pub to: Option<MemberId>,
     /// Whether the interview notes are erased first.
     pub erases_notes: bool,
@@ -66,7 +68,8 @@ impl Intent for MakeOwner {
 }
 
 impl Workspace {
-    /// Returns the current member under whose name `device` asks to join as a new person, if there is exactly one.
+    /// Returns the current member under whose name `device` asks to join as a new person, if there
+    /// is exactly one.
     pub fn namesake_of_requester(&self, device: DeviceId) -> Option<MemberId> {
         let request = self.requests.get(&device)?;
         self.invites.get(&request.invite).filter(|it| it.member.is_none())?;

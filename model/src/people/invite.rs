@@ -22,8 +22,8 @@ use crate::{
 pub enum Invitee {
     /// A new member with this role.
     NewMember(Role),
-    /// A further device of this member: of the user, of a member who lost theirs, or of a guest who begins to use
-    /// Muster.
+    /// A further device of this member: of the user, of a member who lost theirs, or of a guest who
+    /// begins to use Muster.
     DeviceOf(MemberId),
 }
 
@@ -31,8 +31,8 @@ impl Invitee {
     /// The usual holder of a ticket.
     pub const DEFAULT: Self = Self::NewMember(Role::Respondent);
 
-    /// Returns the person called `name`: the member, guest or former member of that name, or else a new one with `role`.
-    /// A removed guest without answers or actions counts as new.
+    /// Returns the person called `name`: the member, guest or former member of that name, or else a
+    /// new one with `role`. A removed guest without answers or actions counts as new.
     pub fn named(workspace: &Workspace, name: &str, role: Role) -> Self {
         let known = workspace.members.values().filter(|it| {
             !it.is_erased && is_same_name(&it.name, name) && !workspace.has_left_no_work(it)
@@ -65,7 +65,8 @@ impl Invitee {
         is_respondent && workspace.reviews.values().any(|it| it.state == ReviewState::Open)
     }
 
-    /// Returns whether a ticket can assign dimensions to them. A further device keeps those of its member.
+    /// Returns whether a ticket can assign dimensions to them. A further device keeps those of its
+    /// member.
     pub fn takes_dimensions(self) -> bool {
         matches!(self, Self::NewMember(role) if role >= Role::Respondent)
     }
@@ -73,8 +74,8 @@ impl Invitee {
 
 /// Creates an invitation and its ticket.
 ///
-/// This isn't an [`Intent`], because the id of an invitation comes from the ticket's secret. The node draws the secret
-/// and writes the [`InvitationTerms`].
+/// This isn't an [`Intent`], because the id of an invitation comes from the ticket's secret. The
+/// node draws the secret and writes the [`InvitationTerms`].
 ///
 /// # Errors
 ///
@@ -153,7 +154,8 @@ impl InvitationTerms {
     }
 }
 
-/// Revokes an invitation and its unused [repeats](Invite::repeats), so that a request with them needs a decision.
+/// Revokes an invitation and its unused [repeats](Invite::repeats), so that a request with them
+/// needs a decision.
 ///
 /// # Errors
 ///
@@ -179,11 +181,12 @@ impl Intent for RevokeInvitation {
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::DecideRequest`], such as [`Refusal::NotWaiting`] or [`Refusal::InvitationNotHere`].
+/// The refusals of [`Permission::DecideRequest`], such as [`Refusal::NotWaiting`] or
+/// [`Refusal::InvitationNotHere`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DecideRequest {
-    /// Admits the device, after the user compared its verification words. If its owner used a colleague's invitation,
-    /// their own is revoked.
+    /// Admits the device, after the user compared its verification words. If its owner used a
+    /// colleague's invitation, their own is revoked.
     Accept(DeviceId),
     /// Refuses the device for good; it can ask again only with another ticket.
     Refuse(DeviceId),

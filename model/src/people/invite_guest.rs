@@ -1,7 +1,8 @@
 //! Inviting a guest to answer in Muster.
 //!
-//! A device that acts for a known person gets their answers and actions, so its verification words are compared first.
-//! A guest who has neither is replaced by an ordinary invitee, who needs no words.
+//! A device that acts for a known person gets their answers and actions, so its verification words
+//! are compared first. A guest who has neither is replaced by an ordinary invitee, who needs no
+//! words.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +25,8 @@ use crate::{
 ///
 /// # Errors
 ///
-/// The refusals of [`CreateTicket`], and those of [`Permission::RemoveMember`] if the guest is replaced.
+/// The refusals of [`CreateTicket`], and those of [`Permission::RemoveMember`] if the guest is
+/// replaced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct InviteGuest(pub MemberId);
 
@@ -46,7 +48,8 @@ impl InviteGuest {
         let nodes: BTreeSet<&NodeId> = nodes.collect();
         let dimensions: Vec<NodeId> = nodes.into_iter().cloned().collect();
         let mut changes = Vec::new();
-        // An invitee has no assignment until they join, and a review without any would ask everyone everything.
+        // An invitee has no assignment until they join, and a review without any would ask everyone
+        // everything.
         if open.iter().any(|it| it.assignments.len() == 1) {
             changes = workspace.own_share_beside(guest.id, dimensions.clone());
         }
@@ -77,7 +80,8 @@ impl Workspace {
         member.removed.is_some() && self.is_guest_without_work(member)
     }
 
-    /// Returns whether `member` is a guest whose place an invitee has taken. To users they are one person.
+    /// Returns whether `member` is a guest whose place an invitee has taken. To users they are one
+    /// person.
     pub fn was_replaced(&self, member: &Member) -> bool {
         let mut invites = self.invites.values();
         invites.any(|it| it.member.is_none() && !it.revoked && is_same_name(&it.name, &member.name))

@@ -1,7 +1,8 @@
 //! Shares out the questions of a review among the people who are added to it.
 //!
-//! A person is asked the list of their [`Area`], or what the user chose for them. The user has an area too, and the
-//! questions that no other person has. The questions of earlier people never change.
+//! A person is asked the list of their [`Area`], or what the user chose for them. The user has an
+//! area too, and the questions that no other person has. The questions of earlier people never
+//! change.
 
 #[cfg(test)]
 mod tests;
@@ -33,7 +34,8 @@ pub enum Share {
 /// The source of the user's own questions. They always keep those that they have answered.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum OwnShare {
-    /// The questions that no other person has. They also keep those of security, and those that they share already.
+    /// The questions that no other person has. They also keep those of security, and those that
+    /// they share already.
     #[default]
     Usual,
     /// This area's list, and the questions that no other person has.
@@ -49,19 +51,22 @@ pub struct Shares {
     pub newcomers: Vec<Vec<NodeId>>,
     /// Changes of the user's own questions, to write together with the new people.
     pub own: Vec<Assign>,
-    /// The review that the nodes are for, if its collecting has ended. Otherwise they are for all open reviews.
+    /// The review that the nodes are for, if its collecting has ended. Otherwise they are for all
+    /// open reviews.
     pub late: Option<ReviewId>,
 }
 
 impl Review {
-    /// Returns whether a new person needs a [`Share`]. A review without assignments asks all members everything.
+    /// Returns whether a new person needs a [`Share`]. A review without assignments asks all
+    /// members everything.
     pub fn needs_shares(&self) -> bool {
         self.state != ReviewState::Closed && !self.assignments.is_empty()
     }
 }
 
 impl Workspace {
-    /// Returns the open reviews that [need shares](Review::needs_shares) with their frameworks, the latest first.
+    /// Returns the open reviews that [need shares](Review::needs_shares) with their frameworks, the
+    /// latest first.
     pub fn reviews_to_share(&self) -> Vec<(&Review, &Framework)> {
         let mut reviews: Vec<_> = self.reviews.values().collect();
         reviews.retain(|it| it.state == ReviewState::Open && it.needs_shares());
@@ -70,8 +75,8 @@ impl Workspace {
         latest_first.filter_map(|it| Some((it.as_ref(), self.framework_of(it)?.as_ref()))).collect()
     }
 
-    /// Shares out the questions of the open reviews. If the user adds people to a `review` whose collecting has ended,
-    /// they get questions only there, and the user's own stay.
+    /// Shares out the questions of the open reviews. If the user adds people to a `review` whose
+    /// collecting has ended, they get questions only there, and the user's own stay.
     pub fn share_out(
         &self,
         review: Option<&Review>,
@@ -88,12 +93,14 @@ impl Workspace {
         Shares { newcomers: newcomers.collect(), own: Vec::new(), late: Some(review.id) }
     }
 
-    /// Returns the questions of an invitation for `name`. They replace those of an earlier invitation.
+    /// Returns the questions of an invitation for `name`. They replace those of an earlier
+    /// invitation.
     pub fn share_for_invitation(&self, name: &str, share: Share) -> Shares {
         self.share_out_replacing(Some(Holder::Invited(name)), &[share], OwnShare::Usual)
     }
 
-    /// Returns the change of the user's questions if `guest` is invited instead, with the same `nodes`.
+    /// Returns the change of the user's questions if `guest` is invited instead, with the same
+    /// `nodes`.
     pub(super) fn own_share_beside(&self, guest: MemberId, nodes: Vec<NodeId>) -> Vec<Assign> {
         let share = [Share::Chosen(nodes)];
         self.share_out_replacing(Some(Holder::Member(guest)), &share, OwnShare::Usual).own
@@ -112,7 +119,8 @@ impl Workspace {
         for (review, framework) in self.reviews_to_share() {
             let mut sharing = Sharing::new(self, review, framework, replaced);
             for (share, nodes) in newcomers.iter().zip(&mut shares.newcomers) {
-                // A person's nodes apply to all open reviews, so the latest one with a framework decides.
+                // A person's nodes apply to all open reviews, so the latest one with a framework
+                // decides.
                 if let Share::Area(area) = share
                     && sharing.below(&*nodes).is_empty()
                     && !sharing.list_of(*area).is_disjoint(&sharing.asked)
@@ -129,8 +137,8 @@ impl Workspace {
         shares
     }
 
-    /// Returns the intents that give `member` another share. The user gets the questions that are left without a person,
-    /// unless they only interview or collecting has ended.
+    /// Returns the intents that give `member` another share. The user gets the questions that are
+    /// left without a person, unless they only interview or collecting has ended.
     pub fn change_share(&self, review: &Review, member: MemberId, share: &Share) -> Vec<Assign> {
         let Some(framework) = self.framework_of(review) else { return Vec::new() };
         let mut sharing = Sharing::new(self, review, framework, Some(Holder::Member(member)));
@@ -148,7 +156,8 @@ impl Workspace {
         changes
     }
 
-    /// Returns the user's share when they add people to interview. They go on answering only beside an existing team.
+    /// Returns the user's share when they add people to interview. They go on answering only beside
+    /// an existing team.
     pub fn interviewers_share(&self, review: &Review) -> OwnShare {
         let sharing = self.framework_of(review).map(|it| Sharing::new(self, review, it, None));
         if sharing.is_some_and(|it| it.own.is_empty() || it.taken().is_empty()) {
@@ -179,7 +188,8 @@ enum Holder<'a> {
 /// The state of sharing out one review.
 struct Sharing<'a> {
     framework: &'a Framework,
-    /// The framework's questions, without the one that all people get. All are shared out, because a review can grow.
+    /// The framework's questions, without the one that all people get. All are shared out, because
+    /// a review can grow.
     all: Questions<'a>,
     /// Those that the review asks of a team.
     asked: Questions<'a>,
@@ -278,8 +288,8 @@ impl<'a> Sharing<'a> {
             OwnShare::Usual => &(&self.own & &self.list_of(Area::Security)) | &self.shared,
         };
         let own = self.with_rest(kept);
-        // A user who would be left without questions keeps them. Otherwise a review whose other people are only invited
-        // would have no assignments, and ask them everything.
+        // A user who would be left without questions keeps them. Otherwise a review whose other
+        // people are only invited would have no assignments, and ask them everything.
         if own.is_disjoint(&self.asked) { &own | &self.own } else { own }
     }
 

@@ -17,13 +17,16 @@ use crate::{
     snapshot::Workspace,
 };
 
-/// Sets fields of actions. An id that isn't in the plan adds an action, and [`ActionEntry::Removed`] removes one.
+/// Sets fields of actions. An id that isn't in the plan adds an action, and
+/// [`ActionEntry::Removed`] removes one.
 ///
-/// Texts are trimmed. A value that a field has already isn't written again, unless that settles a conflict.
+/// Texts are trimmed. A value that a field has already isn't written again, unless that settles a
+/// conflict.
 ///
 /// # Errors
 ///
-/// - the refusals of [`Permission::ChangePlan`], unless the owner of an action only reports its status
+/// - the refusals of [`Permission::ChangePlan`], unless the owner of an action only reports its
+///   status
 /// - [`Refusal::Plan`] for an invalid value, or a new action without a title
 /// - [`Refusal::ActionOwnerUnknown`] if the owner was never a member
 /// - [`Refusal::PlannedAlready`] for a new action that its finding has already
@@ -61,7 +64,8 @@ impl ChangeActions {
         }
     }
 
-    /// Returns the entries that clear the days of asking and replying, if `entry` gives `action` another owner.
+    /// Returns the entries that clear the days of asking and replying, if `entry` gives `action`
+    /// another owner.
     fn outdated_by(&self, action: Option<&Action>, entry: &ActionEntry) -> Vec<ActionEntry> {
         let (Some(action), ActionEntry::Owner(owner)) = (action, entry) else { return Vec::new() };
         let is_given = |field| {
@@ -72,7 +76,8 @@ impl ChangeActions {
         Action::changed_entries(Some(action), cleared)
     }
 
-    /// Returns the edit that keeps the findings of the changed actions, and so takes those that were proposals.
+    /// Returns the edit that keeps the findings of the changed actions, and so takes those that
+    /// were proposals.
     fn keep_findings(&self, context: &IntentContext<'_>) -> Option<Edit> {
         let workspace = context.workspace;
         workspace.may(Permission::ChangePlan).ok()?;
@@ -97,7 +102,8 @@ impl ChangeActions {
         (!entries.is_empty()).then_some(Edit::FollowUp { assessment: list.assessment, entries })
     }
 
-    /// Returns the permission needed for one entry. Dropping an action changes the plan, unlike other statuses.
+    /// Returns the permission needed for one entry. Dropping an action changes the plan, unlike
+    /// other statuses.
     fn permission(&self, action: ActionId, entry: &ActionEntry) -> Permission {
         if matches!(entry, ActionEntry::Status(it) if !matches!(it, ActionState::Dropped(_))) {
             Permission::ReportStatus(self.assessment, action)

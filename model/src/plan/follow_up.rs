@@ -1,4 +1,5 @@
-//! Work between two reviews: completing routines, writing the summary, and asking management for a decision.
+//! Work between two reviews: completing routines, writing the summary, and asking management for a
+//! decision.
 
 use muster_base::{
     exact::Exact,
@@ -22,7 +23,8 @@ use crate::{
     snapshot::Workspace,
 };
 
-/// Records that a routine was done, or corrects the figure of that day. The latest completion sets the next due date.
+/// Records that a routine was done, or corrects the figure of that day. The latest completion sets
+/// the next due date.
 ///
 /// # Errors
 ///

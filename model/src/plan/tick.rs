@@ -19,15 +19,16 @@ use crate::{
     snapshot::findings::{FindingList, ListedFinding},
 };
 
-/// Fixes a finding and completes its actions, or accepts its risk and drops them. Reopening it reopens those actions.
+/// Fixes a finding and completes its actions, or accepts its risk and drops them. Reopening it
+/// reopens those actions.
 ///
 /// # Errors
 ///
 /// - the refusals of [`Permission::ChangePlan`] and of [`RecordCheck`]
 /// - [`Refusal::Plan`] for an unknown finding
 /// - [`Refusal::AcceptedWithoutResponse`] or [`Refusal::TooLong`] for the reason
-/// - [`Refusal::NeedsRetest`] if a finding that came from a check would be fixed without another one, and
-///   [`Refusal::RetestNoBetter`] if that found no more
+/// - [`Refusal::NeedsRetest`] if a finding that came from a check would be fixed without another
+///   one, and [`Refusal::RetestNoBetter`] if that found no more
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SetFindingState {
     /// Any review of the series.
@@ -36,7 +37,8 @@ pub struct SetFindingState {
     pub state: FindingState,
     /// The reason for accepting the risk.
     pub reason: String,
-    /// A new check of the finding's first question. If the finding stays open, so does the work that was reported as done.
+    /// A new check of the finding's first question. If the finding stays open, so does the work
+    /// that was reported as done.
     pub retest: Option<RecordCheck>,
 }
 
@@ -154,8 +156,9 @@ impl Intent for SetFindingState {
 
 /// Sets the state of an action.
 ///
-/// A facilitator who completes the last action of a finding also fixes it, unless it needs a retest. One who reopens an
-/// action also reopens its finding. The owner of an action only reports its state.
+/// A facilitator who completes the last action of a finding also fixes it, unless it needs a
+/// retest. One who reopens an action also reopens its finding. The owner of an action only reports
+/// its state.
 ///
 /// # Errors
 ///

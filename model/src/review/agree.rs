@@ -19,9 +19,11 @@ use crate::{
 /// # Errors
 ///
 /// - the refusals of [`Permission::Agree`]
-/// - [`Refusal::LeftOpenWithValue`] or [`Refusal::AgreedWithoutValue`] if the value contradicts the decision
+/// - [`Refusal::LeftOpenWithValue`] or [`Refusal::AgreedWithoutValue`] if the value contradicts the
+///   decision
 /// - [`Refusal::Answer`] if the value doesn't fit the question
-/// - [`Refusal::AgreedWithDissent`] or [`Refusal::MajorityWithoutDissent`] if the dissent contradicts the decision
+/// - [`Refusal::AgreedWithDissent`] or [`Refusal::MajorityWithoutDissent`] if the dissent
+///   contradicts the decision
 /// - [`Refusal::TooLong`] for the reason or a dissent
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Agree {
@@ -35,12 +37,14 @@ pub struct Agree {
     pub decision: Decision,
     /// The deciding argument; optional. If it is blank, the reason of “not applicable” is used.
     pub reason: String,
-    /// Members who disagree, with their statements. Empty if all agreed, and not empty for a majority.
+    /// Members who disagree, with their statements. Empty if all agreed, and not empty for a
+    /// majority.
     pub dissent: Vec<(MemberId, String)>,
 }
 
 impl Agree {
-    /// Returns the agreed answer as it is recorded in `review`: with trimmed texts, and the answers that it is based on.
+    /// Returns the agreed answer as it is recorded in `review`: with trimmed texts, and the answers
+    /// that it is based on.
     pub fn agreement(&self, review: &Review) -> Agreement {
         let value = self.value.clone().map(trimmed);
         let reason = match (self.reason.trim(), &value) {
@@ -81,7 +85,8 @@ impl Intent for Agree {
 }
 
 impl Agreement {
-    /// Refuses a reason or a statement of dissent with more than [`crate::content::action::MAX_TEXT`] characters.
+    /// Refuses a reason or a statement of dissent with more than
+    /// [`crate::content::action::MAX_TEXT`] characters.
     pub fn check_lengths(&self) -> Result<(), Refusal> {
         LimitedText::Reason.check_length(&self.reason, action::MAX_TEXT)?;
         let mut statements = self.dissent.iter().map(|(_, it)| it);

@@ -1,12 +1,13 @@
-//! Changes to single fields of an answer. Typed input, arguments, sheets and replies are all merged with the stored
-//! answer here.
+//! Changes to single fields of an answer. Typed input, arguments, sheets and replies are all merged
+//! with the stored answer here.
 
 use muster_scoring::answer::{Answer, AnswerBasis, AnswerValue, evidence::Evidence};
 
 /// New values for some fields of an answer. A field that is `None` keeps its stored value.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AnswerPatch {
-    /// A different level resets the basis, unless `basis` is given: a test of level 2 doesn't prove level 3.
+    /// A different level resets the basis, unless `basis` is given: a test of level 2 doesn't prove
+    /// level 3.
     pub value: Option<AnswerValue>,
     /// An empty note removes the stored one.
     pub note: Option<String>,
@@ -17,8 +18,8 @@ pub struct AnswerPatch {
 }
 
 impl AnswerPatch {
-    /// Returns the `stored` answer with the fields that a user typed. Texts are trimmed, and blank or duplicate evidence
-    /// is dropped. Returns `None` if neither has a value.
+    /// Returns the `stored` answer with the fields that a user typed. Texts are trimmed, and blank
+    /// or duplicate evidence is dropped. Returns `None` if neither has a value.
     pub fn applied_to(self, stored: Option<&Answer>) -> Option<Answer> {
         let value = self.value.map(trimmed);
         let note = self.note.map(|it| it.trim().to_owned());
@@ -26,8 +27,8 @@ impl AnswerPatch {
         Self { value, note, basis: self.basis, evidence }.applied_verbatim(stored)
     }
 
-    /// Like [`Self::applied_to`], but keeps every character. Imports need that: an exported sheet has to be read back
-    /// unchanged, and the check code of a guest's answers covers their notes.
+    /// Like [`Self::applied_to`], but keeps every character. Imports need that: an exported sheet
+    /// has to be read back unchanged, and the check code of a guest's answers covers their notes.
     pub fn applied_verbatim(self, stored: Option<&Answer>) -> Option<Answer> {
         let old = stored.cloned().or_else(|| self.value.clone().map(Answer::new))?;
         let value = self.value.unwrap_or_else(|| old.value.clone());

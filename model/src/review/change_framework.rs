@@ -14,8 +14,8 @@ use crate::{
     snapshot::Workspace,
 };
 
-/// Removes a review, and opens one with the same title, scope, people, secrecy and dates for another framework. The
-/// answers stay with the removed review.
+/// Removes a review, and opens one with the same title, scope, people, secrecy and dates for
+/// another framework. The answers stay with the removed review.
 ///
 /// # Errors
 ///
@@ -31,8 +31,9 @@ pub struct ChangeFramework {
 }
 
 impl ChangeFramework {
-    /// Returns the assessment that takes the place of `from`. Another version of its framework continues its series. An
-    /// existing assessment is used only if it has no reviews left, because these might be about something else.
+    /// Returns the assessment that takes the place of `from`. Another version of its framework
+    /// continues its series. An existing assessment is used only if it has no reviews left, because
+    /// these might be about something else.
     fn assessment(&self, workspace: &Workspace, from: &Assessment) -> ReviewedAssessment {
         let migrate = Migrate { from: from.id, to: Arc::clone(&self.to) };
         let abandoned = workspace.assessments.values().find(|it| {

@@ -20,13 +20,14 @@ use crate::{
 };
 
 impl Workspace {
-    /// Returns every conflict that this device can read and that can still be resolved. Those that the user may resolve
-    /// come first.
+    /// Returns every conflict that this device can read and that can still be resolved. Those that
+    /// the user may resolve come first.
     ///
-    /// Conflicts in answers can be resolved until the reveal, and conflicts in agreed answers until the closing.
+    /// Conflicts in answers can be resolved until the reveal, and conflicts in agreed answers until
+    /// the closing.
     ///
-    /// In a blind review, other members' answers are left out even if this device can decrypt them. Answers
-    /// of guests are included for facilitators and owners.
+    /// In a blind review, other members' answers are left out even if this device can decrypt them.
+    /// Answers of guests are included for facilitators and owners.
     pub fn conflicts(&self) -> Vec<Conflict> {
         let mut reviews: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
         reviews.retain(|it| it.state != ReviewState::Closed);
@@ -37,11 +38,11 @@ impl Workspace {
         out
     }
 
-    /// Returns the other members whose own devices wrote conflicting answers in a blind review, each with the
-    /// review.
+    /// Returns the other members whose own devices wrote conflicting answers in a blind review,
+    /// each with the review.
     ///
-    /// [`Self::conflicts`] leaves these out, because the answers are hidden until the reveal. Only those members can
-    /// resolve them.
+    /// [`Self::conflicts`] leaves these out, because the answers are hidden until the reveal. Only
+    /// those members can resolve them.
     pub fn hidden_conflicts(&self) -> Vec<(ReviewId, MemberId)> {
         let open = self.reviews.values().filter(|it| it.state == ReviewState::Open);
         let blind = open.filter(|it| it.is_secret());
@@ -53,7 +54,8 @@ impl Workspace {
 
     /// Returns the conflicts in members' answers that a reveal has frozen.
     ///
-    /// Only an agreed answer can still settle such a question. Questions that have one are left out.
+    /// Only an agreed answer can still settle such a question. Questions that have one are left
+    /// out.
     pub fn fixed_conflicts(&self) -> Vec<FixedConflict> {
         let revealed = self.reviews.values().filter(|it| it.state == ReviewState::Revealed);
         let lanes = revealed.flat_map(|review| review.lanes.values().map(move |it| (review, it)));
@@ -100,7 +102,8 @@ impl Workspace {
         conflicts
     }
 
-    /// Returns every field of a plan, and every setting of a running review, that got different values concurrently.
+    /// Returns every field of a plan, and every setting of a running review, that got different
+    /// values concurrently.
     pub fn rival_edits(&self) -> Vec<RivalEdits> {
         let mut rivals = Vec::new();
         for (&assessment, plan) in &self.plans {

@@ -11,8 +11,8 @@ use crate::{
     },
 };
 
-/// Begins the next version of a review. It keeps the answers, the day and the place in the series, and has to be
-/// signed again.
+/// Begins the next version of a review. It keeps the answers, the day and the place in the series,
+/// and has to be signed again.
 ///
 /// # Errors
 ///

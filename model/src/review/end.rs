@@ -11,7 +11,8 @@ use crate::{
     snapshot::{Review, Workspace, amendments::LateRemedy},
 };
 
-/// Shows all answers to all members, and fixes the answers that count. In a review without secrecy it ends answering.
+/// Shows all answers to all members, and fixes the answers that count. In a review without secrecy
+/// it ends answering.
 ///
 /// # Errors
 ///
@@ -52,7 +53,8 @@ impl Intent for Reveal {
     }
 }
 
-/// Lets answers count that were submitted too late for the reveal. Those of a guest are submitted with it.
+/// Lets answers count that were submitted too late for the reveal. Those of a guest are submitted
+/// with it.
 ///
 /// # Errors
 ///
@@ -89,7 +91,8 @@ pub(super) fn about<T>(items: Vec<T>, caution: impl FnOnce(Vec<T>) -> Caution) -
     if items.is_empty() { None } else { Some(caution(items)) }
 }
 
-/// Returns cautions about late submissions, conflicts and missing answers, which the closing leaves as they are.
+/// Returns cautions about late submissions, conflicts and missing answers, which the closing leaves
+/// as they are.
 pub(super) fn unsettled_at_closing(workspace: &Workspace, review: &Review) -> Vec<Caution> {
     let late = review.late_submissions.iter().copied().collect();
     let questions = review.dossier.conflicts.keys().cloned().collect();
@@ -99,8 +102,9 @@ pub(super) fn unsettled_at_closing(workspace: &Workspace, review: &Review) -> Ve
     cautions
 }
 
-/// Returns cautions about answers that have an unresolved conflict, were lost with a removed device, or can only be
-/// decrypted by a device that hasn't synced yet. The first two can be fixed only while the review is open.
+/// Returns cautions about answers that have an unresolved conflict, were lost with a removed
+/// device, or can only be decrypted by a device that hasn't synced yet. The first two can be fixed
+/// only while the review is open.
 fn unfinished_answers(workspace: &Workspace, review: &Review) -> Vec<Caution> {
     let mut invited = workspace.invited_people(review);
     let requests = review.lanes.keys().filter_map(|it| workspace.request_of(*it));

@@ -11,10 +11,12 @@ use crate::{
     snapshot::{Review, Workspace},
 };
 
-/// Number of days for which the answers of a finished review are recent enough to count in the next one.
+/// Number of days for which the answers of a finished review are recent enough to count in the next
+/// one.
 const RECENT_DAYS: i64 = 30;
 
-/// Opens the next review with the summary and the answers of the user and of guests. The finished one stays signed.
+/// Opens the next review with the summary and the answers of the user and of guests. The finished
+/// one stays signed.
 ///
 /// # Errors
 ///

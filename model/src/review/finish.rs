@@ -18,7 +18,8 @@ use crate::{
     snapshot::{Review, Workspace, basis::deciding_essentials, checks::CheckReason},
 };
 
-/// Signs the result that the snapshot shows, and closes the review. Other members can still sign afterwards.
+/// Signs the result that the snapshot shows, and closes the review. Other members can still sign
+/// afterwards.
 ///
 /// Its cautions come in the order of their weight.
 ///
@@ -115,7 +116,8 @@ fn outdated_summary(workspace: &Workspace, review: &Review) -> Option<Caution> {
         .then_some(Caution::SummaryOutdated)
 }
 
-/// Returns the edits that submit the answers of the user and of guests, as far as these still count.
+/// Returns the edits that submit the answers of the user and of guests, as far as these still
+/// count.
 fn submissions(context: &IntentContext<'_>, review: &Review) -> Vec<Edit> {
     let workspace = context.workspace;
     let mut edits = Vec::new();

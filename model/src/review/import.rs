@@ -28,7 +28,8 @@ use crate::{
 /// - the refusals of [`OpenReview`]
 /// - [`Refusal::NotAGuest`] if a respondent has the name of another member who isn't a guest
 /// - [`Refusal::BadName`] or [`Refusal::OwnName`] for the name of a new guest
-/// - [`Refusal::NothingToImport`] without answers, and [`Refusal::Answer`] for the first invalid one
+/// - [`Refusal::NothingToImport`] without answers, and [`Refusal::Answer`] for the first invalid
+///   one
 #[derive(Debug, Clone)]
 pub struct ImportReview {
     /// It decides the framework, and the series in which the review is compared.
@@ -37,12 +38,14 @@ pub struct ImportReview {
     pub title: String,
     /// Day on which the review took place; not in the future.
     pub day: Date,
-    /// At least one answer, or score of a group. Answers under the user's name count as those of the table.
+    /// At least one answer, or score of a group. Answers under the user's name count as those of
+    /// the table.
     pub content: ImportedContent,
 }
 
 impl ImportReview {
-    /// Returns the content with one spelling for each guest. Refuses the names of other members who use Muster.
+    /// Returns the content with one spelling for each guest. Refuses the names of other members who
+    /// use Muster.
     fn checked_content(&self, workspace: &Workspace) -> Result<ImportedContent, Refusal> {
         let mut answers: BTreeMap<Option<String>, BTreeMap<_, _>> = BTreeMap::new();
         for (name, given) in self.content.answers.iter().filter(|(_, it)| !it.is_empty()) {

@@ -18,7 +18,8 @@ use crate::{
     snapshot::{Review, Workspace},
 };
 
-/// Records the replies of guests, and submits the answers of those who are done. All of it is written, or nothing.
+/// Records the replies of guests, and submits the answers of those who are done. All of it is
+/// written, or nothing.
 ///
 /// # Errors
 ///
@@ -58,7 +59,8 @@ impl Intent for ImportReplies {
     }
 }
 
-/// Respondent and review that a sheet names. An exported sheet names both, and one made by hand usually neither.
+/// Respondent and review that a sheet names. An exported sheet names both, and one made by hand
+/// usually neither.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SheetOrigin {
     /// Name of the respondent.
@@ -70,7 +72,8 @@ pub struct SheetOrigin {
 /// Reason why a sheet isn't taken as the user's own until the user says whose it is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SheetDoubt<'a> {
-    /// The sheet names no respondent, and the user records for guests. A guest's sheet without its code looks the same.
+    /// The sheet names no respondent, and the user records for guests. A guest's sheet without its
+    /// code looks the same.
     Unnamed,
     /// The sheet names this guest, which proves nothing without their code.
     NamesGuest(&'a str),
@@ -79,7 +82,8 @@ pub enum SheetDoubt<'a> {
 }
 
 impl SheetOrigin {
-    /// Returns the doubt about a sheet without a guest's code; `None` if it can only be the user's own.
+    /// Returns the doubt about a sheet without a guest's code; `None` if it can only be the user's
+    /// own.
     pub fn doubt(&self, workspace: &Workspace) -> Option<SheetDoubt<'_>> {
         let mut guests = workspace.members.values().filter(|it| it.guest);
         let Some(name) = self.respondent.as_deref() else {
@@ -94,8 +98,8 @@ impl SheetOrigin {
         }
     }
 
-    /// Returns a caution each if the sheet was made for another respondent than `guest` or the user, or for another
-    /// review.
+    /// Returns a caution each if the sheet was made for another respondent than `guest` or the
+    /// user, or for another review.
     pub fn cautions(
         &self,
         workspace: &Workspace,
@@ -126,7 +130,8 @@ impl SheetOrigin {
 ///
 /// # Errors
 ///
-/// The refusals of [`RecordAnswers`]. A sheet that names another respondent or review is only a caution.
+/// The refusals of [`RecordAnswers`]. A sheet that names another respondent or review is only a
+/// caution.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ImportSheet {
     /// The answers that are new or differ.

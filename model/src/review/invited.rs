@@ -11,8 +11,8 @@ use crate::{
 };
 
 impl Workspace {
-    /// Returns whether `invite` stands for a new member who has yet to join. Of several that [repeat](Invite::repeats)
-    /// each other, only one does, and none once the person has joined.
+    /// Returns whether `invite` stands for a new member who has yet to join. Of several that
+    /// [repeat](Invite::repeats) each other, only one does, and none once the person has joined.
     pub fn awaits_newcomer(&self, invite: &Invite) -> bool {
         let is_member = |device| {
             self.device_of_member(device).is_some_and(|(member, _)| member.removed.is_none())
@@ -60,7 +60,8 @@ impl Workspace {
         names
     }
 
-    /// Returns the request to join of `member`, if they are a guest or have lost their devices. Their answers may wait with it.
+    /// Returns the request to join of `member`, if they are a guest or have lost their devices.
+    /// Their answers may wait with it.
     pub fn request_of(&self, member: MemberId) -> Option<&JoinRequest> {
         // A further device doesn't hold up the answers of the first.
         if self.members.get(&member)?.own_devices().next().is_some() {
@@ -72,8 +73,8 @@ impl Workspace {
         self.requests.values().find(is_theirs)
     }
 
-    /// Returns the dimensions and questions in the invitation of `member`, if they joined during `review` and have no
-    /// assignment in it. An admission assigns them only in open reviews.
+    /// Returns the dimensions and questions in the invitation of `member`, if they joined during
+    /// `review` and have no assignment in it. An admission assigns them only in open reviews.
     pub fn missed_assignment(&self, review: &Review, member: MemberId) -> Vec<NodeId> {
         let (Some(person), Some(framework)) =
             (self.members.get(&member), self.framework_of(review))

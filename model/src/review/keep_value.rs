@@ -11,12 +11,13 @@ use crate::{
 
 /// Keeps one of the values of a conflict. The others stay in the history.
 ///
-/// It holds the value that the user saw, so a further value that arrives meanwhile doesn't change the choice.
+/// It holds the value that the user saw, so a further value that arrives meanwhile doesn't change
+/// the choice.
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::Resolve`], such as [`Refusal::ForeignAnswer`]. For a value in a dossier, those of
-/// [`Permission::ChooseForGroup`].
+/// The refusals of [`Permission::Resolve`], such as [`Refusal::ForeignAnswer`]. For a value in a
+/// dossier, those of [`Permission::ChooseForGroup`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KeepValue {
     permission: Permission,
@@ -36,7 +37,8 @@ impl Conflict {
         Permission::Resolve(self.review, self.subject)
     }
 
-    /// Returns the intent to keep the value at `index`, if there is one. A guest's answer keeps its route and day.
+    /// Returns the intent to keep the value at `index`, if there is one. A guest's answer keeps its
+    /// route and day.
     pub fn keep_value(&self, index: usize) -> Option<KeepValue> {
         let review = self.review;
         let question = self.question.clone();

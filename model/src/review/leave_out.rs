@@ -18,12 +18,14 @@ use crate::{
     series::ChangeSettings,
 };
 
-/// Leaves questions out from this review on, or asks them again. Answers to them are kept, and don't count meanwhile.
+/// Leaves questions out from this review on, or asks them again. Answers to them are kept, and
+/// don't count meanwhile.
 ///
 /// # Errors
 ///
 /// - the refusals of [`Permission::SetBaselines`]
-/// - [`Refusal::Setting`] for an empty reason, and for questions that the framework can't do without
+/// - [`Refusal::Setting`] for an empty reason, and for questions that the framework can't do
+///   without
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LeaveOut {
     /// A review that isn't closed.

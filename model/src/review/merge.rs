@@ -1,7 +1,8 @@
 //! Merging a review that two facilitators have started while their devices were apart.
 //!
-//! Both openings are valid, and only a member's own device can write their answers. So each person copies what they may
-//! write into the review that every device shows, which is the later one. The other review is never emptied.
+//! Both openings are valid, and only a member's own device can write their answers. So each person
+//! copies what they may write into the review that every device shows, which is the later one. The
+//! other review is never emptied.
 
 use muster_base::{
     ids::{AssessmentId, MemberId, ReviewId},
@@ -26,7 +27,8 @@ use crate::{
 /// and removes the duplicate unless it [waits](Self::waits_for) for other members or asks one.
 /// Their answers may not have arrived yet, so it then stays until collecting ends.
 ///
-/// Of two answers that a person gave to one question, the later one stays. The changeset is empty if nothing is left to do.
+/// Of two answers that a person gave to one question, the later one stays. The changeset is empty
+/// if nothing is left to do.
 ///
 /// # Errors
 ///
@@ -39,7 +41,8 @@ pub struct MergeReviews {
 }
 
 impl Workspace {
-    /// Returns each collecting review that was opened again with the same title, questions and secrecy.
+    /// Returns each collecting review that was opened again with the same title, questions and
+    /// secrecy.
     pub fn duplicate_reviews(&self) -> Vec<MergeReviews> {
         let open = || self.reviews.values().filter(|it| it.state == ReviewState::Open);
         let pairs = open().filter_map(|duplicate| {
@@ -53,7 +56,8 @@ impl Workspace {
         pairs.collect()
     }
 
-    /// Returns the review that takes the place of `id`, if that is a duplicate or was removed; otherwise `id`.
+    /// Returns the review that takes the place of `id`, if that is a duplicate or was removed;
+    /// otherwise `id`.
     pub fn replacement_of(&self, id: ReviewId) -> ReviewId {
         if let Some(merge) = self.duplicate_reviews().into_iter().find(|it| it.duplicate == id) {
             return merge.kept;
@@ -64,8 +68,8 @@ impl Workspace {
         twins.max_by_key(|it| it.ordinal).map_or(id, |it| it.id)
     }
 
-    /// Returns whether `review` has `title`, and the series and questions of `assessment`. Two devices that move to a new
-    /// edition each create an assessment for it.
+    /// Returns whether `review` has `title`, and the series and questions of `assessment`. Two
+    /// devices that move to a new edition each create an assessment for it.
     pub(crate) fn repeats(&self, review: &Review, assessment: AssessmentId, title: &str) -> bool {
         let both = self.assessments.get(&review.assessment).zip(self.assessments.get(&assessment));
         is_same_name(&review.title, title)
@@ -76,7 +80,8 @@ impl Workspace {
 }
 
 impl MergeReviews {
-    /// Returns the other members who have begun to answer in the duplicate, and haven't sent answers in the kept review.
+    /// Returns the other members who have begun to answer in the duplicate, and haven't sent
+    /// answers in the kept review.
     pub fn waits_for(self, workspace: &Workspace) -> Vec<MemberId> {
         let (Ok(duplicate), Ok(kept)) =
             (workspace.review(self.duplicate), workspace.review(self.kept))
@@ -101,7 +106,8 @@ impl MergeReviews {
         })
     }
 
-    /// Returns the removal of the duplicates of `review` that have no answers left to copy, for the end of collecting.
+    /// Returns the removal of the duplicates of `review` that have no answers left to copy, for the
+    /// end of collecting.
     pub(super) fn remove_merged(context: &IntentContext<'_>, review: ReviewId) -> Vec<Edit> {
         let workspace = context.workspace;
         let only_removes = |changes: Changeset| {
@@ -191,7 +197,8 @@ impl MergeReviews {
     }
 }
 
-/// Returns whether `answer` says something else than `other`, and was given later. A guest's answer has its own day.
+/// Returns whether `answer` says something else than `other`, and was given later. A guest's answer
+/// has its own day.
 fn replaces(answer: &AnswerVersion, other: &AnswerVersion) -> bool {
     let both = answer.answer.as_ref().zip(other.answer.as_ref());
     if both.is_some_and(|(one, other)| one.value == other.value && one.note == other.note) {

@@ -20,19 +20,22 @@ use crate::{
     snapshot::{Review, Workspace},
 };
 
-/// The assessment that a new review belongs to. If it doesn't exist yet, it is written in the same transaction.
+/// The assessment that a new review belongs to. If it doesn't exist yet, it is written in the same
+/// transaction.
 #[derive(Debug, Clone)]
 pub enum ReviewedAssessment {
     /// An assessment of the workspace. Its settings apply to the review.
     Existing(AssessmentId),
     /// The successor of an assessment, with another version of its framework.
     Migrated(Migrate),
-    /// A new assessment, and the baselines that select its questions. Without any, all questions are asked.
+    /// A new assessment, and the baselines that select its questions. Without any, all questions
+    /// are asked.
     New(CreateAssessment, BTreeSet<Name>),
 }
 
 impl ReviewedAssessment {
-    /// Returns the review that gives the next one its defaults: the last one of the series that wasn't imported.
+    /// Returns the review that gives the next one its defaults: the last one of the series that
+    /// wasn't imported.
     pub fn last_review<'a>(&self, workspace: &'a Workspace) -> Option<&'a Review> {
         let last = workspace.last_review(workspace.assessments.get(&self.series()?)?);
         std::iter::successors(last, |it| workspace.review_before(it)).find(|it| !it.is_imported())
@@ -66,7 +69,8 @@ impl ReviewedAssessment {
 ///
 /// # Errors
 ///
-/// - the refusals of [`Permission::OpenReview`], and those of [`CreateAssessment`] or [`Migrate`] if it includes one
+/// - the refusals of [`Permission::OpenReview`], and those of [`CreateAssessment`] or [`Migrate`]
+///   if it includes one
 /// - [`Refusal::BadName`] or [`Refusal::NameTaken`] for the title
 /// - [`Refusal::ReviewInFuture`] for the date
 /// - [`Refusal::EstimateToContinue`]
@@ -91,8 +95,8 @@ impl OpenReview {
     /// Secrecy of the first review of a series.
     pub const FIRST_SECRECY: Secrecy = Secrecy::Blind;
 
-    /// Returns the defaults: secrecy and assignments of the last review of the series. The first review is blind and
-    /// has no assignments. The title is empty.
+    /// Returns the defaults: secrecy and assignments of the last review of the series. The first
+    /// review is blind and has no assignments. The title is empty.
     pub fn suggested(workspace: &Workspace, assessment: ReviewedAssessment) -> Self {
         let last = assessment.last_review(workspace);
         let first = Self {
@@ -119,7 +123,8 @@ impl OpenReview {
         Self { secrecy: earlier.secrecy, assignments, ..self }
     }
 
-    /// Checks the names of the review and of a new assessment, so that a form can refuse them before it asks for more.
+    /// Checks the names of the review and of a new assessment, so that a form can refuse them
+    /// before it asks for more.
     pub fn check_names(&self, workspace: &Workspace) -> Result<(), Refusal> {
         if let ReviewedAssessment::New(create, _) = &self.assessment {
             create.checked_names(workspace)?;
@@ -144,7 +149,8 @@ impl OpenReview {
         }
     }
 
-    /// Checks everything but the due date, and returns the edit that opens the review without a date.
+    /// Checks everything but the due date, and returns the edit that opens the review without a
+    /// date.
     pub(super) fn checked_edit(&self, context: &IntentContext<'_>) -> Result<Edit, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::OpenReview)?;
@@ -210,7 +216,8 @@ impl Intent for OpenReview {
 pub struct Assign {
     /// A review that isn't closed.
     pub review: ReviewId,
-    /// Assignments can be taken from any member, but only given to one who can answer in the review.
+    /// Assignments can be taken from any member, but only given to one who can answer in the
+    /// review.
     pub member: MemberId,
     /// Dimensions, topics or questions to add.
     pub add: Vec<NodeId>,

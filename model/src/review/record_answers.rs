@@ -46,15 +46,16 @@ impl GuestSource {
     }
 }
 
-/// Writes complete answers of one respondent as one change. [`AnswerPatch`](super::answer_patch::AnswerPatch) makes
-/// them from single fields.
+/// Writes complete answers of one respondent as one change.
+/// [`AnswerPatch`](super::answer_patch::AnswerPatch) makes them from single fields.
 ///
-/// An answer that equals the stored one is written too. That settles a conflict, and the snapshot may lack a change that
-/// is still being saved.
+/// An answer that equals the stored one is written too. That settles a conflict, and the snapshot
+/// may lack a change that is still being saved.
 ///
 /// # Errors
 ///
-/// - the refusals of [`Permission::Answer`], such as [`Refusal::ReviewClosed`] or [`Refusal::NotAGuest`]
+/// - the refusals of [`Permission::Answer`], such as [`Refusal::ReviewClosed`] or
+///   [`Refusal::NotAGuest`]
 /// - [`Refusal::AnsweredInFuture`] for the date of the source
 /// - [`Refusal::Answer`] for the first invalid answer
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -68,8 +69,9 @@ pub struct RecordAnswers {
 }
 
 impl RecordAnswers {
-    /// Returns the intent to write a corrected `answer`, such as one with other evidence. A guest hasn't answered again,
-    /// so their answer keeps its route and day; `today` is used if they are unknown.
+    /// Returns the intent to write a corrected `answer`, such as one with other evidence. A guest
+    /// hasn't answered again, so their answer keeps its route and day; `today` is used if they are
+    /// unknown.
     pub fn correction(
         review: ReviewId,
         guest: Option<MemberId>,
@@ -86,8 +88,8 @@ impl RecordAnswers {
         self.source.map(|it| it.guest)
     }
 
-    /// Returns the edits. An answer that repeats free text of last time's interview is recorded as from an interview again,
-    /// because more people read the free text of other routes.
+    /// Returns the edits. An answer that repeats free text of last time's interview is recorded as
+    /// from an interview again, because more people read the free text of other routes.
     fn into_edits(mut self, workspace: &Workspace) -> Result<Vec<Edit>, Refusal> {
         let Some(source) = self.source.filter(|it| it.route != AnswerRoute::Interview) else {
             return Ok(vec![self.into_edit()]);
@@ -161,7 +163,8 @@ pub struct AddEvidence {
 }
 
 impl AddEvidence {
-    /// Returns the kind that evidence for `question` has by default: the one that it asks for, or else none.
+    /// Returns the kind that evidence for `question` has by default: the one that it asks for, or
+    /// else none.
     pub fn suggested_kind(question: &Node) -> String {
         question.evidence.as_ref().map(|it| it.kind.clone()).unwrap_or_default()
     }
@@ -179,11 +182,13 @@ impl Intent for AddEvidence {
     }
 }
 
-/// Withdraws all answers of one respondent in a review, also submitted ones and unclear lines. The history keeps the answers.
+/// Withdraws all answers of one respondent in a review, also submitted ones and unclear lines. The
+/// history keeps the answers.
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::ClearAnswers`], such as [`Refusal::AnswersFixed`] after the reveal.
+/// The refusals of [`Permission::ClearAnswers`], such as [`Refusal::AnswersFixed`] after the
+/// reveal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClearAnswers {
     /// A review that isn't revealed. Afterwards the answers would still count.
@@ -193,7 +198,8 @@ pub struct ClearAnswers {
 }
 
 impl ClearAnswers {
-    /// Returns the questions whose answers would be withdrawn, or the reason why the user can't withdraw any.
+    /// Returns the questions whose answers would be withdrawn, or the reason why the user can't
+    /// withdraw any.
     pub fn questions<'a>(&self, workspace: &'a Workspace) -> Result<Vec<&'a NodeId>, Refusal> {
         workspace.may(Permission::ClearAnswers(self.review, self.guest))?;
         let lane = workspace.review(self.review)?.lanes.get(&workspace.respondent(self.guest)?);

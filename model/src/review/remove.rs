@@ -13,8 +13,8 @@ use crate::{
     snapshot::Workspace,
 };
 
-/// Hides a review on every device, with its answers, agreed answers and comments. Actions stay, and so do targets
-/// unless the review was imported.
+/// Hides a review on every device, with its answers, agreed answers and comments. Actions stay, and
+/// so do targets unless the review was imported.
 ///
 /// # Errors
 ///
@@ -48,7 +48,8 @@ impl Workspace {
     /// Refuses to restore the removed review `id` if another one has taken its title.
     pub fn check_restored_title(&self, id: ReviewId) -> Result<(), Refusal> {
         let removed = self.removed_reviews.get(&id).ok_or(Refusal::NoReview)?;
-        // Answers to a duplicate may arrive after its removal. It comes back, so that they can be merged too.
+        // Answers to a duplicate may arrive after its removal. It comes back, so that they can be
+        // merged too.
         let twin = self.reviews.get(&self.replacement_of(id));
         let can_merge = removed.state == ReviewState::Open
             && twin.is_some_and(|it| it.state == ReviewState::Open);

@@ -12,7 +12,8 @@ use crate::{
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::SetDue`], such as [`Refusal::ReviewClosed`]. A day in the past is only a caution.
+/// The refusals of [`Permission::SetDue`], such as [`Refusal::ReviewClosed`]. A day in the past is
+/// only a caution.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SetDue {
     /// A review that isn't closed.

@@ -18,7 +18,8 @@ use crate::{
 /// # Errors
 ///
 /// - the refusals of [`Permission::AskToSign`]
-/// - [`Refusal::GuestRole`] if a guest is asked, and [`RejectReason::MemberRemoved`] if a former member is
+/// - [`Refusal::GuestRole`] if a guest is asked, and [`RejectReason::MemberRemoved`] if a former
+///   member is
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AskToSign {
     /// A review in any state.
@@ -46,11 +47,13 @@ impl Intent for AskToSign {
     }
 }
 
-/// Adds a signature to a finished review. The edit is refused if the result has changed when it is written.
+/// Adds a signature to a finished review. The edit is refused if the result has changed when it is
+/// written.
 ///
 /// # Errors
 ///
-/// - the refusals of [`Permission::SignOff`], such as [`Refusal::NotFinished`] or [`Refusal::SealedToSign`]
+/// - the refusals of [`Permission::SignOff`], such as [`Refusal::NotFinished`] or
+///   [`Refusal::SealedToSign`]
 /// - [`Refusal::TooLong`] for the note
 /// - [`Refusal::SignedAlready`] if the user has signed this result with the same note
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,7 +1,8 @@
-//! The size of a review. Its finish lists every person's answers and questions, and has to fit into one envelope.
+//! The size of a review. Its finish lists every person's answers and questions, and has to fit into
+//! one envelope.
 //!
-//! **Invariant:** assignments never keep a review from being finished. If they are too long, [`shorten_assignments`] makes
-//! them fit. That changes no answer, rating or fingerprint.
+//! **Invariant:** assignments never keep a review from being finished. If they are too long,
+//! [`shorten_assignments`] makes them fit. That changes no answer, rating or fingerprint.
 
 use std::{
     cmp::Reverse,
@@ -52,9 +53,11 @@ impl Shortening {
     }
 }
 
-/// Returns `assignments` in a form that takes at most `room` bytes in an operation. The longest lists are shortened first.
+/// Returns `assignments` in a form that takes at most `room` bytes in an operation. The longest
+/// lists are shortened first.
 ///
-/// Members for whom `may_be_assigned` fails can't be given other nodes, so their list can only be removed.
+/// Members for whom `may_be_assigned` fails can't be given other nodes, so their list can only be
+/// removed.
 pub fn shorten_assignments(
     framework: &Framework,
     mut assignments: Assignments,
@@ -100,7 +103,8 @@ mod tests {
         framework.assigned_questions(nodes).into_iter().map(|it| it.id.clone()).collect()
     }
 
-    /// Gives each of `count` people the questions of C2M2, without every one whose place `is_blank` for them.
+    /// Gives each of `count` people the questions of C2M2, without every one whose place `is_blank`
+    /// for them.
     fn table(count: u128, is_blank: impl Fn(u128, u128) -> bool) -> Assignments {
         let framework = shipped_framework("c2m2-2").unwrap();
         let list = |person| {

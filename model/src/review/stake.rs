@@ -1,6 +1,8 @@
-//! The rule for Discuss: a group decides the questions without a rating, and the disagreements that matter.
+//! The rule for Discuss: a group decides the questions without a rating, and the disagreements that
+//! matter.
 //!
-//! **Invariant:** the rule reads the answers as they were given, so deciding one question never adds another.
+//! **Invariant:** the rule reads the answers as they were given, so deciding one question never
+//! adds another.
 
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_scoring::{
@@ -52,7 +54,8 @@ impl Stake {
 }
 
 impl Workspace {
-    /// Returns the questions for the group to decide, the weightiest first. Those that it has decided stay listed.
+    /// Returns the questions for the group to decide, the weightiest first. Those that it has
+    /// decided stay listed.
     pub fn stakes<'a>(&self, review: &'a Review) -> Vec<(&'a NodeId, Stake)> {
         let mut all = review.stakes();
         for question in review.dossier.agreed.keys() {
@@ -66,7 +69,8 @@ impl Workspace {
         all
     }
 
-    /// Returns whether collecting has ended, and `question` is still rated by the lead's judgement of an earlier review.
+    /// Returns whether collecting has ended, and `question` is still rated by the lead's judgement
+    /// of an earlier review.
     pub fn is_lasting_judgement(&self, review: &Review, question: &NodeId) -> bool {
         review.state != ReviewState::Open
             && review.earlier_agreement(question).is_some()
@@ -75,8 +79,8 @@ impl Workspace {
 }
 
 impl Workspace {
-    /// Returns the reason for excluding `question`, if the founder gave it while assessing alone. There is no one to agree
-    /// it with, and no colleague's words to protect.
+    /// Returns the reason for excluding `question`, if the founder gave it while assessing alone.
+    /// There is no one to agree it with, and no colleague's words to protect.
     pub fn own_exclusion_reason(&self, review: &Review, question: &NodeId) -> Option<String> {
         let answers = review.answers_with_free_text(question);
         let [(author, answer)] = answers.as_slice() else { return None };
@@ -214,8 +218,8 @@ mod tests {
         all.iter().filter_map(|it| Some((it.question.clone(), review.stake_of(it)?))).collect()
     }
 
-    /// Returns the stake of the last wanted question, if only that has several answers and the rest are
-    /// at the lowest level.
+    /// Returns the stake of the last wanted question, if only that has several answers and the rest
+    /// are at the lowest level.
     fn stake(pack: &str, is_wanted: fn(&Node) -> bool, positions: &[usize]) -> Option<Stake> {
         let framework = shipped_framework(pack).unwrap();
         let mut questions = framework.questions().into_iter();

@@ -10,7 +10,8 @@ use crate::{
     snapshot::{LaneAccess, LaneView},
 };
 
-/// Tells the others that the answers are ready to be discussed. Unanswered questions are no obstacle.
+/// Tells the others that the answers are ready to be discussed. Unanswered questions are no
+/// obstacle.
 ///
 /// # Errors
 ///
@@ -52,7 +53,8 @@ impl Intent for SubmitAnswers {
 }
 
 impl SubmitAnswers {
-    /// Prepares the submission of answers that are still being saved, and so are missing from the snapshot.
+    /// Prepares the submission of answers that are still being saved, and so are missing from the
+    /// snapshot.
     pub fn prepare_after_answers(self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let Self { review, guest } = self;
         context.workspace.may(Permission::Submit(review, guest))?;

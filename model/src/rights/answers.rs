@@ -17,7 +17,8 @@ impl Member {
 }
 
 impl Workspace {
-    /// Looks up a guest, who may have been removed. Other members are refused: they answer on their own devices.
+    /// Looks up a guest, who may have been removed. Other members are refused: they answer on their
+    /// own devices.
     pub fn guest(&self, id: MemberId) -> Result<&Member, Refusal> {
         let member = self.members.get(&id).ok_or(RejectReason::NoSuchMember)?;
         if member.guest {
@@ -27,7 +28,8 @@ impl Workspace {
         }
     }
 
-    /// Returns whether `member` is a guest and the user's role allows recording for guests, in any review.
+    /// Returns whether `member` is a guest and the user's role allows recording for guests, in any
+    /// review.
     pub fn may_record_for(&self, member: MemberId) -> bool {
         self.is_guest(member) && self.my_role() >= Some(Role::Facilitator)
     }
@@ -40,7 +42,8 @@ impl Workspace {
         guests
     }
 
-    /// Returns the answer of the user, or of `guest`, if the user may add evidence to it or remove some.
+    /// Returns the answer of the user, or of `guest`, if the user may add evidence to it or remove
+    /// some.
     pub fn answer_to_prove(
         &self,
         review: ReviewId,
@@ -57,7 +60,8 @@ impl Workspace {
         guest.or(self.me).ok_or(Refusal::NotAdmitted)
     }
 
-    /// Checks that `review` takes answers of the user, or of `guest`. Answers after the reveal are kept as late ones.
+    /// Checks that `review` takes answers of the user, or of `guest`. Answers after the reveal are
+    /// kept as late ones.
     pub(super) fn takes_answers(
         &self,
         review: ReviewId,
@@ -72,8 +76,9 @@ impl Workspace {
         if guest.may_answer() { Ok(()) } else { Err(Refusal::Observer) }
     }
 
-    /// Checks that the user may submit, and that it has an effect. After the reveal it has one only for late answers that a facilitator
-    /// can still accept, and to mark as ready what a facilitator has recorded.
+    /// Checks that the user may submit, and that it has an effect. After the reveal it has one only
+    /// for late answers that a facilitator can still accept, and to mark as ready what a
+    /// facilitator has recorded.
     pub(super) fn may_submit(
         &self,
         review: ReviewId,
@@ -100,13 +105,15 @@ impl Workspace {
         if is_open { Ok(()) } else { Err(Refusal::AnswersFixed) }
     }
 
-    /// Checks that `review` takes agreed answers. Every member can read them, so a secret review takes none.
+    /// Checks that `review` takes agreed answers. Every member can read them, so a secret review
+    /// takes none.
     pub(super) fn takes_agreements(&self, review: ReviewId) -> Result<(), Refusal> {
         let is_secret = self.unclosed_review(review)?.is_secret();
         if is_secret { Err(Refusal::AgreedBeforeReveal) } else { Ok(()) }
     }
 
-    /// Checks that the user may choose between the values of a conflict. A member's own answer is theirs alone.
+    /// Checks that the user may choose between the values of a conflict. A member's own answer is
+    /// theirs alone.
     pub(super) fn may_choose(
         &self,
         review: ReviewId,
@@ -130,7 +137,8 @@ impl Workspace {
         self.may_change_counted(review, guest)
     }
 
-    /// Returns whether answers that the user gives or records in `review` count at once, although collecting has ended.
+    /// Returns whether answers that the user gives or records in `review` count at once, although
+    /// collecting has ended.
     pub fn counts_at_once(&self, review: &Review) -> bool {
         review.state == ReviewState::Revealed && self.is_facilitating()
     }

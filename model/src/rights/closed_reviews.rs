@@ -12,7 +12,8 @@ use crate::{
 impl Workspace {
     /// Returns the closed review whose result `edit` would change.
     ///
-    /// Targets are an exception: they can still be set in a closed review, unless the framework scores against them.
+    /// Targets are an exception: they can still be set in a closed review, unless the framework
+    /// scores against them.
     pub fn closed_review_affected(&self, edit: &Edit) -> Option<&Review> {
         let closed = |id: &ReviewId| {
             let review = self.reviews.get(id)?;
@@ -35,7 +36,8 @@ impl Workspace {
         }
     }
 
-    /// Returns whether the targets of `review` can't be changed any more: it is closed, and its scores depend on them.
+    /// Returns whether the targets of `review` can't be changed any more: it is closed, and its
+    /// scores depend on them.
     pub fn has_frozen_targets(&self, review: &Review) -> bool {
         let uses_targets = self.framework_of(review).is_some_and(|it| it.counts_targets());
         review.state == ReviewState::Closed && uses_targets

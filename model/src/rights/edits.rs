@@ -13,8 +13,8 @@ use crate::{
 };
 
 impl Workspace {
-    /// Checks that the user may write `edit` now. The transaction calls it, because an intent may have been prepared from an
-    /// older snapshot.
+    /// Checks that the user may write `edit` now. The transaction calls it, because an intent may
+    /// have been prepared from an older snapshot.
     ///
     /// # Errors
     ///
@@ -34,8 +34,8 @@ impl Workspace {
         permissions.into_iter().try_for_each(|it| self.may(it))
     }
 
-    /// Returns the permissions that `edit` needs. An operation of the control history has none: the writer tries it with the
-    /// fold, as every receiver does.
+    /// Returns the permissions that `edit` needs. An operation of the control history has none: the
+    /// writer tries it with the fold, as every receiver does.
     #[expect(clippy::too_many_lines, reason = "one arm for each edit")]
     pub fn permissions_for(&self, edit: &Edit) -> Vec<Permission> {
         match edit {

@@ -1,6 +1,7 @@
 //! Rights over members, devices and invitations.
 //!
-//! They mirror the rules of the fold, so that a front end can explain a refusal before anything is written.
+//! They mirror the rules of the fold, so that a front end can explain a refusal before anything is
+//! written.
 
 use muster_base::ids::{DeviceId, InviteId, MemberId};
 
@@ -20,7 +21,8 @@ fn allow_if(permission: Permission, is_allowed: impl FnOnce() -> bool) -> Result
 }
 
 impl Workspace {
-    /// Returns the member with this device, and the card of the device. Revoked devices aren't found.
+    /// Returns the member with this device, and the card of the device. Revoked devices aren't
+    /// found.
     pub fn device_of_member(&self, device: DeviceId) -> Option<(&Member, &DeviceCard)> {
         self.members.values().find_map(|member| {
             let card = member.devices.iter().find(|it| it.device == device)?;
@@ -33,18 +35,20 @@ impl Workspace {
         self.warnings.contains(&Warning::NeedsRecoveryCode)
     }
 
-    /// Returns whether the user has to create a recovery code, because the maker of the last one is no longer an owner.
+    /// Returns whether the user has to create a recovery code, because the maker of the last one is
+    /// no longer an owner.
     pub fn lacks_recovery_code(&self) -> bool {
         self.warnings.contains(&Warning::NoRecoveryCode)
     }
 
-    /// Returns whether the user is a member who can't replace the control key. After they revoke a device, it can read
-    /// new changes until the revocation reaches a facilitator or owner.
+    /// Returns whether the user is a member who can't replace the control key. After they revoke a
+    /// device, it can read new changes until the revocation reaches a facilitator or owner.
     pub fn leaves_new_key_to_others(&self) -> bool {
         self.my_role().is_some_and(|it| it < Role::Facilitator)
     }
 
-    /// Checks that the workspace may be deleted from this device. Unlike [`Self::may`], this needs no membership.
+    /// Checks that the workspace may be deleted from this device. Unlike [`Self::may`], this needs
+    /// no membership.
     ///
     /// # Errors
     ///
@@ -71,8 +75,8 @@ impl Workspace {
         }
     }
 
-    /// Refuses a change after which no owner has a device: only the recovery code could make a new one. `loses_rights`
-    /// selects the devices that the change affects.
+    /// Refuses a change after which no owner has a device: only the recovery code could make a new
+    /// one. `loses_rights` selects the devices that the change affects.
     pub(crate) fn keep_owner_without(
         &self,
         loses_rights: impl Fn(&Member, &DeviceCard) -> bool,
@@ -83,8 +87,8 @@ impl Workspace {
         if is_kept { Ok(()) } else { Err(Refusal::LastOwner) }
     }
 
-    /// Returns whether the user may create an invitation, and admit or refuse a device with it. `member` is set if it is
-    /// for a further device of that member.
+    /// Returns whether the user may create an invitation, and admit or refuse a device with it.
+    /// `member` is set if it is for a further device of that member.
     fn decides_on(&self, member: Option<MemberId>, role: Role) -> bool {
         match member {
             Some(member) => self.me == Some(member) || self.manages(member),
@@ -93,7 +97,8 @@ impl Workspace {
         }
     }
 
-    /// Returns whether the user is in charge of `member`: owners are of all members, facilitators of guests.
+    /// Returns whether the user is in charge of `member`: owners are of all members, facilitators
+    /// of guests.
     fn manages(&self, member: MemberId) -> bool {
         let needed = if self.is_guest(member) { Role::Facilitator } else { Role::Owner };
         self.my_role() >= Some(needed)

@@ -16,7 +16,8 @@ use crate::{
 /// Longest name, in characters.
 pub const LONGEST_NAME: usize = 200;
 
-/// Reason why nothing was written. It is the reason of a disabled button in the window, and exit code 1 of a command.
+/// Reason why nothing was written. It is the reason of a disabled button in the window, and exit
+/// code 1 of a command.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Refusal {
     /// The operation would have no effect in the control history.
@@ -25,7 +26,8 @@ pub enum Refusal {
     NoReviewInAssessment,
     NoAssessment,
     ReviewClosed,
-    /// Settings that affect the result, such as the baseline or counted numbers, can't change in a closed review.
+    /// Settings that affect the result, such as the baseline or counted numbers, can't change in a
+    /// closed review.
     ClosedToSettings,
     /// The summary and findings of a closed review can't change.
     ClosedToJudgement,
@@ -55,8 +57,8 @@ pub enum Refusal {
     NotAGuest {
         name: String,
     },
-    /// A guest can't have a higher role: the facilitator who records for them holds their signing keys, and would gain
-    /// it too.
+    /// A guest can't have a higher role: the facilitator who records for them holds their signing
+    /// keys, and would gain it too.
     GuestRole,
     NotAdmitted,
     MemberRemoved,
@@ -83,7 +85,8 @@ pub enum Refusal {
     LateWorkWaits,
     /// Only a newer program can read the pack.
     NeedsNewerMuster,
-    /// The facilitator called `by` wrote entries that this program doesn't know, and that may change the result.
+    /// The facilitator called `by` wrote entries that this program doesn't know, and that may
+    /// change the result.
     UpdateToSign {
         by: String,
     },
@@ -185,7 +188,8 @@ pub enum Refusal {
     // Answers and agreed answers.
     /// The day on which a guest is said to have answered is in the future.
     AnsweredInFuture(Date),
-    /// A submission would have no effect: the review is revealed, and has no late answers that can still be accepted.
+    /// A submission would have no effect: the review is revealed, and has no late answers that can
+    /// still be accepted.
     AnsweringEnded,
     /// The reveal has fixed the answers that count.
     AnswersFixed,

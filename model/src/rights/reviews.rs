@@ -1,6 +1,7 @@
 //! Rights over assessments, reviews, names and signatures.
 //!
-//! They mirror the rules of the fold, so that a front end can explain a refusal before anything is written.
+//! They mirror the rules of the fold, so that a front end can explain a refusal before anything is
+//! written.
 
 use muster_base::ids::{MemberId, ReviewId};
 
@@ -32,8 +33,9 @@ impl Workspace {
         }
     }
 
-    /// Returns the members who can read, or could read, other people's answers before the reveal of a blind `review`:
-    /// its facilitators and owners, also those who lost that role after it was opened. Empty for an open review.
+    /// Returns the members who can read, or could read, other people's answers before the reveal of
+    /// a blind `review`: its facilitators and owners, also those who lost that role after it was
+    /// opened. Empty for an open review.
     pub fn early_readers(&self, review: &Review) -> Vec<&Member> {
         if review.secrecy != Secrecy::Blind {
             return Vec::new();
@@ -110,8 +112,8 @@ impl Workspace {
         if is_allowed { Ok(()) } else { Err(Refusal::EndedReviewNeedsOwner) }
     }
 
-    /// Members rename themselves and their own devices. Facilitators also rename other members, assessments and
-    /// reviews, and owners the workspace.
+    /// Members rename themselves and their own devices. Facilitators also rename other members,
+    /// assessments and reviews, and owners the workspace.
     pub(super) fn may_rename(&self, target: RenameTarget, role: Role) -> Result<(), Refusal> {
         let is_allowed = match target {
             RenameTarget::Workspace => role == Role::Owner,

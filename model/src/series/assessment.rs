@@ -64,7 +64,8 @@ impl Intent for CreateAssessment {
     }
 }
 
-/// Continues an assessment with another version of its framework. Nothing changes if its series has that version.
+/// Continues an assessment with another version of its framework. Nothing changes if its series has
+/// that version.
 ///
 /// # Errors
 ///
@@ -83,8 +84,8 @@ impl Migrate {
     ///
     /// # Errors
     ///
-    /// [`Refusal::SameVersion`] for the framework that the assessment uses, and [`Refusal::OtherFramework`] for one that
-    /// isn't a version of it.
+    /// [`Refusal::SameVersion`] for the framework that the assessment uses, and
+    /// [`Refusal::OtherFramework`] for one that isn't a version of it.
     pub fn successor<'a>(
         &self,
         workspace: &'a Workspace,

@@ -1,7 +1,8 @@
-//! Content that an assessment keeps when it moves to another version of its framework: targets, baselines, the
-//! plan with its findings and checks, and the last ratings.
+//! Content that an assessment keeps when it moves to another version of its framework: targets,
+//! baselines, the plan with its findings and checks, and the last ratings.
 //!
-//! Facts (figures entered for a review, such as the number of incidents) aren't kept: they belong to that review.
+//! Facts (figures entered for a review, such as the number of incidents) aren't kept: they belong
+//! to that review.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -52,7 +53,8 @@ impl CarryOver {
     }
 }
 
-/// Returns the content that an assessment keeps when its framework changes from `before` to `after`.
+/// Returns the content that an assessment keeps when its framework changes from `before` to
+/// `after`.
 pub fn carry_over(
     before: &Framework,
     after: &Framework,
@@ -109,7 +111,8 @@ fn current_settings(settings: &ReviewSettings) -> Vec<Setting> {
     targets.chain(baselines).chain(judgement).collect()
 }
 
-/// Returns the fields of `action` for the new version, and whether it lost a node because that has no successor.
+/// Returns the fields of `action` for the new version, and whether it lost a node because that has
+/// no successor.
 fn migrate_action(
     action: &Action,
     after: &Framework,
@@ -164,7 +167,8 @@ fn has_content(entry: &ActionEntry) -> bool {
 }
 
 impl Workspace {
-    /// Returns the findings and checks of the series of `review`, for a plan with the framework `to`.
+    /// Returns the findings and checks of the series of `review`, for a plan with the framework
+    /// `to`.
     pub fn migrate_findings(&self, review: &Review, to: &Framework) -> Vec<FollowUpEntry> {
         let list = self.findings(review);
         let Ok(from) = self.planning_framework(list.assessment) else { return Vec::new() };
@@ -209,7 +213,8 @@ impl Workspace {
 
     /// Returns the assignments for the review after `last`, which uses the framework `to`.
     ///
-    /// They are those of `last`, except for removed questions and for members who may no longer answer.
+    /// They are those of `last`, except for removed questions and for members who may no longer
+    /// answer.
     pub fn next_assignments(&self, last: &Review, to: &Framework) -> BTreeSet<(MemberId, NodeId)> {
         let Some(from) = self.framework_of(last) else { return BTreeSet::new() };
         let mut assigned = migrate_assignments(from, to, &last.assignments).assigned;
@@ -234,7 +239,8 @@ fn keep_wording(record: &mut FindingRecord, framework: &Framework, question: &No
     }
 }
 
-/// Migrates assignments to another version. A removed group is replaced by the successors of its questions.
+/// Migrates assignments to another version. A removed group is replaced by the successors of its
+/// questions.
 pub fn migrate_assignments(
     before: &Framework,
     after: &Framework,

@@ -1,10 +1,10 @@
 //! Causes of the difference between two results.
 //!
-//! The inputs of the earlier review are turned into those of the later one, one [`Cause`] at a time, and scored after each
-//! step. So the parts add up exactly.
+//! The inputs of the earlier review are turned into those of the later one, one [`Cause`] at a
+//! time, and scored after each step. So the parts add up exactly.
 //!
-//! **Invariant:** a changed answer counts as progress only if it shows in the later result. A claim that a decision or a
-//! check overrules is no progress that they then take back.
+//! **Invariant:** a changed answer counts as progress only if it shows in the later result. A claim
+//! that a decision or a check overrules is no progress that they then take back.
 
 use std::{
     cmp::Ordering,
@@ -28,7 +28,8 @@ use crate::{
     snapshot::{Review, Workspace},
 };
 
-/// Minimum number of people who came or went for their effect to be published. Below it, it shows how one person answers.
+/// Minimum number of people who came or went for their effect to be published. Below it, it shows
+/// how one person answers.
 const MIN_PEOPLE: usize = 3;
 
 /// A review with its result.
@@ -81,7 +82,8 @@ impl<'a> ComparedAnswers<'a> {
 impl Causes {
     /// Splits the difference between an earlier and a later review.
     ///
-    /// Both are compared by today's rules. The rest of the difference between their signed figures is due to [`Cause::Rules`].
+    /// Both are compared by today's rules. The rest of the difference between their signed figures
+    /// is due to [`Cause::Rules`].
     pub fn new(before: ComparedAnswers<'_>, after: ComparedAnswers<'_>) -> Self {
         let old = before.recalculated.unwrap_or(before.outcome);
         let new = after.recalculated.unwrap_or(after.outcome);
@@ -129,7 +131,8 @@ impl Causes {
         path.causes
     }
 
-    /// Returns the causes as a deliverable may show them: if only a few people came or went, as progress and the rest.
+    /// Returns the causes as a deliverable may show them: if only a few people came or went, as
+    /// progress and the rest.
     #[must_use]
     pub fn for_readers(mut self) -> Self {
         let has_same_people = self.other_people == 0 && !self.parts.contains_key(&Cause::People);
@@ -168,7 +171,8 @@ impl MovedQuestion {
         self.parts.iter().filter(|(cause, _)| cause.is_progress()).map(|(_, it)| it).sum()
     }
 
-    /// Returns whether the question is better or worse. That needs a whole level, and progress in the same direction.
+    /// Returns whether the question is better or worse. That needs a whole level, and progress in
+    /// the same direction.
     pub fn direction(&self) -> Ordering {
         let direction = self.after.cmp(&self.before);
         let distance = (&self.after - &self.before).max(&self.before - &self.after);
@@ -180,7 +184,8 @@ impl MovedQuestion {
     }
 }
 
-/// Returns the number of the level that `question` has in `outcome`; a fraction if it is between two.
+/// Returns the number of the level that `question` has in `outcome`; a fraction if it is between
+/// two.
 fn level_number(scale: &Scale, outcome: &ReviewOutcome, question: &NodeId) -> Option<Exact> {
     let rated = outcome.questions.get(question)?;
     let QuestionValue::Value { value, .. } = &rated.value else { return None };
@@ -219,7 +224,8 @@ struct Transition<'a> {
     inputs: ScoringInputs,
     /// The inputs that were scored last.
     scored: Option<ScoringInputs>,
-    /// Overall score and rank of the tier after the steps so far. A step that leaves none keeps the previous one.
+    /// Overall score and rank of the tier after the steps so far. A step that leaves none keeps the
+    /// previous one.
     score: Option<Exact>,
     tier: Option<usize>,
     causes: Causes,
@@ -309,7 +315,8 @@ impl<'a> Transition<'a> {
         }
     }
 
-    /// Moves on to the later day. People get their later evidence in the same step, or renewing it would be progress.
+    /// Moves on to the later day. People get their later evidence in the same step, or renewing it
+    /// would be progress.
     fn renew_evidence(&mut self) {
         let later = self.after.inputs;
         self.inputs.as_of = later.as_of;
@@ -379,7 +386,8 @@ impl<'a> Transition<'a> {
         }
     }
 
-    /// Returns whether people's answers moved in the direction of the rating, and one of them at least as much and as far.
+    /// Returns whether people's answers moved in the direction of the rating, and one of them at
+    /// least as much and as far.
     fn follows_answers(&self, it: &SharedQuestion<'_>) -> bool {
         let Some(rating) = level_number(it.scale, self.after.outcome, &it.id) else { return false };
         // For a fall all differences are reversed, so that the same comparisons apply.

@@ -1,7 +1,7 @@
 //! Crosswalks: relations between the requirements of two frameworks, each from a named source.
 //!
-//! A source states relations as pairs of ids ([`RelatedPair`]). Once both requirements are found in their frameworks, the
-//! relation is a [`CrosswalkLink`].
+//! A source states relations as pairs of ids ([`RelatedPair`]). Once both requirements are found in
+//! their frameworks, the relation is a [`CrosswalkLink`].
 
 mod shipped;
 #[cfg(test)]
@@ -89,7 +89,8 @@ pub struct CrosswalkLink<'a> {
     pub sources: Vec<&'a str>,
 }
 
-/// A relation between requirements that haven't been looked up yet: a [`CrosswalkLink`] with normalised ids.
+/// A relation between requirements that haven't been looked up yet: a [`CrosswalkLink`] with
+/// normalised ids.
 #[derive(Debug, Clone)]
 struct KeyedRelation<'a> {
     node: String,
@@ -105,16 +106,17 @@ struct KeyedRelation<'a> {
 pub struct CrosswalkSet(Vec<Arc<Crosswalk>>);
 
 impl CrosswalkSet {
-    /// Collects the crosswalks shipped with the program, those contained in `frameworks`, and `imported` ones.
+    /// Collects the crosswalks shipped with the program, those contained in `frameworks`, and
+    /// `imported` ones.
     pub fn new(frameworks: &[Arc<Framework>], imported: &[Arc<Crosswalk>]) -> Self {
         let inside = frameworks.iter().flat_map(|it| Crosswalk::from_pack(it.pack()));
         let all = shipped::shipped_crosswalks().iter().cloned().chain(inside.map(Arc::new));
         Self(all.chain(imported.iter().cloned()).collect())
     }
 
-    /// Returns the relations of `own` to `other`. Crosswalks are used in both directions. If there is none between the
-    /// two, relations are derived from two crosswalks with a framework in between. If several sources state the same
-    /// relation, only the first is named.
+    /// Returns the relations of `own` to `other`. Crosswalks are used in both directions. If there
+    /// is none between the two, relations are derived from two crosswalks with a framework in
+    /// between. If several sources state the same relation, only the first is named.
     pub fn links<'a>(&'a self, own: &'a Framework, other: &'a Framework) -> Vec<CrosswalkLink<'a>> {
         let [from, to] = [own, other].map(framework_keys);
         let nodes = nodes_by_key(own);
@@ -192,8 +194,8 @@ pub fn is_framework(name: &str, framework: &Framework) -> bool {
     framework_keys(framework).contains(&framework_key(name))
 }
 
-/// Returns the normalised names under which crosswalks may know `framework`: its id, and the URN that it was imported
-/// with.
+/// Returns the normalised names under which crosswalks may know `framework`: its id, and the URN
+/// that it was imported with.
 fn framework_keys(framework: &Framework) -> Vec<String> {
     let pack = framework.pack();
     let urn = pack.source.starts_with("urn:").then_some(pack.source.as_str());
@@ -205,7 +207,8 @@ fn last_part(id: &str) -> &str {
     id.rsplit(':').next().unwrap_or(id)
 }
 
-/// Normalises the id of a framework, because sources spell it differently: `iso27001-2022` and `iso-27001-2022`.
+/// Normalises the id of a framework, because sources spell it differently: `iso27001-2022` and
+/// `iso-27001-2022`.
 fn framework_key(id: &str) -> String {
     let letters = last_part(id).chars().filter(|it| it.is_alphanumeric());
     letters.flat_map(char::to_lowercase).collect()
@@ -237,8 +240,8 @@ pub struct RelatedCategory<'a> {
     pub unrelated: Vec<&'a Node>,
 }
 
-/// Groups `links` by the categories of `other`, which are the children of its dimensions. A dimension is a category of
-/// its own if it has no children or is itself the target of a relation.
+/// Groups `links` by the categories of `other`, which are the children of its dimensions. A
+/// dimension is a category of its own if it has no children or is itself the target of a relation.
 pub fn group_by_category<'a>(
     other: &'a Framework,
     links: &[CrosswalkLink<'a>],
@@ -284,7 +287,8 @@ fn related_category<'a>(
     RelatedCategory { dimension, category, links, unrelated }
 }
 
-/// Normalises an identifier, because sources spell it differently: `03.01.01`, `3.1.1` and `AC.L1-3.1.1` are the same.
+/// Normalises an identifier, because sources spell it differently: `03.01.01`, `3.1.1` and
+/// `AC.L1-3.1.1` are the same.
 pub fn normalize_reference(reference: &str) -> String {
     let plain = match reference.split_once('-') {
         Some((head, tail))
@@ -308,8 +312,8 @@ pub fn normalize_reference(reference: &str) -> String {
     parts.collect::<Vec<_>>().join(".")
 }
 
-/// Reads the rows of a crosswalk, in Muster's notation or in that of CISO Assistant. A row that states no known relation
-/// is returned as an error with its line and the unknown word.
+/// Reads the rows of a crosswalk, in Muster's notation or in that of CISO Assistant. A row that
+/// states no known relation is returned as an error with its line and the unknown word.
 pub fn read_rows(rows: &[LocatedValue]) -> Vec<Result<RelatedPair, (u32, &str)>> {
     let mut out = Vec::new();
     for row in rows {

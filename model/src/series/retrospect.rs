@@ -20,7 +20,8 @@ impl Workspace {
         self.sign_off(review.id)?.signatures.iter().find(|it| it.is_valid() && !it.outdated)
     }
 
-    /// Returns the retrospect that deliverables of `review` show; `None` for the first review of a series.
+    /// Returns the retrospect that deliverables of `review` show; `None` for the first review of a
+    /// series.
     pub fn retrospect(&self, review: &Review) -> Option<Arc<Retrospect>> {
         let mut earlier = self.earlier_results(review);
         if let Some(signature) = self.covering_signature(review) {
@@ -40,7 +41,8 @@ impl Workspace {
         signed.dossier.retrospect.as_ref().filter(|it| it.about == retrospect_subject(signed))
     }
 
-    /// Returns the previous result with which `review` was signed, if that has since been corrected or removed.
+    /// Returns the previous result with which `review` was signed, if that has since been corrected
+    /// or removed.
     pub fn withdrawn_comparison<'a>(&'a self, review: &'a Review) -> Option<&'a PastResult> {
         if !self.follows_correction(review) {
             return None;
@@ -95,7 +97,8 @@ impl Workspace {
         })
     }
 
-    /// Returns the overall result of `review`; `None` if its framework isn't here. An unread review stays unread.
+    /// Returns the overall result of `review`; `None` if its framework isn't here. An unread review
+    /// stays unread.
     pub fn past_result(&self, review: &Review) -> Option<PastResult> {
         if review.is_unread() {
             let signed = review.summary.as_ref()?.result.clone();
@@ -120,7 +123,8 @@ impl PastResult {
     }
 }
 
-/// Returns the value of [`Retrospect::about`]. A version may have the same inputs as the one before it.
+/// Returns the value of [`Retrospect::about`]. A version may have the same inputs as the one before
+/// it.
 fn retrospect_subject(review: &Review) -> String {
     match review.version() {
         1 => review.inputs_hash.clone(),

@@ -1,10 +1,12 @@
 //! Finds out whether an agreed answer is outdated.
 //!
-//! An agreed answer records its *basis*: for each member, the edit that wrote their answer at that time. If Ben
-//! answered 2, the group agreed, and Ben now says 3, the agreement is outdated. If he returns to 2, his answer is
-//! *restored*, and the agreement is up to date again, although another edit wrote that answer.
+//! An agreed answer records its *basis*: for each member, the edit that wrote their answer at that
+//! time. If Ben answered 2, the group agreed, and Ben now says 3, the agreement is outdated. If he
+//! returns to 2, his answer is *restored*, and the agreement is up to date again, although another
+//! edit wrote that answer.
 //!
-//! The basis is empty if nobody had answered. A first answer then outdates the agreement like any other change.
+//! The basis is empty if nobody had answered. A first answer then outdates the agreement like any
+//! other change.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,8 +17,8 @@ use super::{LaneAccess, LaneView, Review};
 use crate::{content::agreement::Agreement, document::DossierView};
 
 impl Review {
-    /// Returns the answers to `question` that count and that this device can read: the member, and the change that wrote
-    /// the answer. An agreed answer records them as its basis.
+    /// Returns the answers to `question` that count and that this device can read: the member, and
+    /// the change that wrote the answer. An agreed answer records them as its basis.
     pub fn current_answers(&self, question: &NodeId) -> Vec<(MemberId, EditId)> {
         let current = self.lanes.values().filter_map(|lane| {
             let state = lane.counted.get(question)?;
@@ -26,15 +28,17 @@ impl Review {
         current.collect()
     }
 
-    /// Returns the members whose answer to `question` differs from the one at the time of the agreement: changed, given
-    /// or cleared since. An answer that was changed and changed back counts as unchanged. So does a first answer that is
-    /// the agreed one or “don't know”. Members with sealed lanes are left out.
+    /// Returns the members whose answer to `question` differs from the one at the time of the
+    /// agreement: changed, given or cleared since. An answer that was changed and changed back
+    /// counts as unchanged. So does a first answer that is the agreed one or “don't know”. Members
+    /// with sealed lanes are left out.
     pub fn changed_since_agreement(
         &self,
         question: &NodeId,
         agreed: &Agreement,
     ) -> BTreeSet<MemberId> {
-        // The basis doesn't pass into later reviews, into copies, or to readers from whom the answers are hidden.
+        // The basis doesn't pass into later reviews, into copies, or to readers from whom the
+        // answers are hidden.
         let has_lost_basis = agreed.based_on.is_empty()
             && (self.earlier_agreement(question).is_some()
                 || self.origin().is_some()
@@ -62,8 +66,8 @@ impl Review {
     }
 }
 
-/// Returns the restored answers: the question, and the edit in the basis whose value equals the member's current
-/// answer.
+/// Returns the restored answers: the question, and the edit in the basis whose value equals the
+/// member's current answer.
 ///
 /// `history` returns all answers that a member ever gave to a question.
 pub(super) fn restored_answers(

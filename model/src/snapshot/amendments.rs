@@ -1,5 +1,5 @@
-//! Amendments: decisions that change whose answers count in a review. They are possible until the review is
-//! finished, and every view of the result names them.
+//! Amendments: decisions that change whose answers count in a review. They are possible until the
+//! review is finished, and every view of the result names them.
 
 use muster_base::ids::MemberId;
 use muster_scoring::answer::AnswerState;
@@ -28,8 +28,8 @@ impl Review {
 }
 
 impl Workspace {
-    /// Returns the next step towards counting the late answers of `member`; `None` if there are none, or they can't count
-    /// any more. Accepting a guest's answers also submits them.
+    /// Returns the next step towards counting the late answers of `member`; `None` if there are
+    /// none, or they can't count any more. Accepting a guest's answers also submits them.
     pub fn late_remedy(&self, review: &Review, member: MemberId) -> Option<LateRemedy> {
         let is_submitted = review.late_submissions.contains(&member);
         let is_present = self.members.get(&member).is_some_and(|it| it.removed.is_none());
@@ -49,7 +49,8 @@ impl Workspace {
         })
     }
 
-    /// Returns the reviews from which a removal of `member` can take answers along, the earliest first.
+    /// Returns the reviews from which a removal of `member` can take answers along, the earliest
+    /// first.
     pub fn reviews_to_exclude_from(&self, member: MemberId) -> Vec<&Review> {
         let has_answers = |it: &LaneView| {
             let mut answers = it.answers.values().chain(it.counted.values());

@@ -1,4 +1,5 @@
-//! The basis of a result: the questions that were rated, those that weren't, and the evidence behind the ratings.
+//! The basis of a result: the questions that were rated, those that weren't, and the evidence
+//! behind the ratings.
 
 use muster_scoring::{
     answer::{Answer, judgement::CheckMethod},
@@ -7,7 +8,8 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-/// Tenths of the asked questions that a tier needs. The default framework asks as much of each dimension.
+/// Tenths of the asked questions that a tier needs. The default framework asks as much of each
+/// dimension.
 const MIN_TENTHS_FOR_TIER: usize = 3;
 
 /// Numbers of scored questions. Each is in exactly one of them.
@@ -59,8 +61,8 @@ impl QuestionCounts {
 
     /// Returns whether enough questions are rated to state a result.
     ///
-    /// A headline without a tier needs half of those that apply, because most of these frameworks count a missing
-    /// answer as the lowest.
+    /// A headline without a tier needs half of those that apply, because most of these frameworks
+    /// count a missing answer as the lowest.
     pub fn suffices(self, framework: &Framework) -> bool {
         let rated = self.rated + self.in_groups;
         let is_enough = if framework.has_tier_headline() {

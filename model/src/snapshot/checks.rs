@@ -1,4 +1,5 @@
-//! The checks of a review, and the questions that deserve one. [`rating`](super::rating) decides which checks count.
+//! The checks of a review, and the questions that deserve one. [`rating`](super::rating) decides
+//! which checks count.
 
 use muster_base::ids::{AssessmentId, MemberId, NodeId, ReviewId};
 use muster_scoring::{
@@ -34,7 +35,8 @@ pub enum CheckReason {
 }
 
 impl Workspace {
-    /// Returns the latest check of each question in the plan of `assessment`, whether or not a review has counted it yet.
+    /// Returns the latest check of each question in the plan of `assessment`, whether or not a
+    /// review has counted it yet.
     pub fn latest_checks(&self, assessment: AssessmentId) -> LatestChecks {
         let framework =
             self.assessments.get(&assessment).and_then(|it| self.frameworks.get(&it.framework));
@@ -70,7 +72,8 @@ impl Review {
         self.check_of(question).is_some() && self.earlier_check(question).is_none()
     }
 
-    /// Returns whether concurrent checks of `question` in this review differ in more than their authors.
+    /// Returns whether concurrent checks of `question` in this review differ in more than their
+    /// authors.
     pub(crate) fn has_rival_checks(&self, question: &NodeId) -> bool {
         let Some(JudgementValue::Check(first)) =
             self.settings.judged(&JudgementKey::Check(question.clone()))
@@ -142,7 +145,8 @@ impl Review {
         all
     }
 
-    /// Returns the answers that report a test with a lower level than the rating, unless a check has dealt with them.
+    /// Returns the answers that report a test with a lower level than the rating, unless a check
+    /// has dealt with them.
     fn outvoted_tests(&self, standing: &QuestionStanding<'_>) -> Vec<(MemberId, &Answer)> {
         let id = &standing.question.id;
         let is_outvoted = |answer: &Answer| {
@@ -157,7 +161,8 @@ impl Review {
             .collect()
     }
 
-    /// Returns whether more people don't know the answer to `question` than rated it, and no check settles it.
+    /// Returns whether more people don't know the answer to `question` than rated it, and no check
+    /// settles it.
     pub fn is_mostly_unknown(&self, question: &NodeId) -> bool {
         let outcome = self.result.as_ref().and_then(|it| it.questions.get(question));
         outcome.is_some_and(|it| it.dont_know > it.n) && self.check_of(question).is_none()

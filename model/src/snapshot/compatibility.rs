@@ -1,8 +1,10 @@
 //! The rule for everything that this program can't read.
 //!
 //! - Unknown entries are kept and passed on in silence.
-//! - Those of a current facilitator may change a result, so they block signing it. The plan is no part of a result.
-//! - A pack may need a newer program. Its reviews have no result, and aren't revealed, signed or closed.
+//! - Those of a current facilitator may change a result, so they block signing it. The plan is no
+//!   part of a result.
+//! - A pack may need a newer program. Its reviews have no result, and aren't revealed, signed or
+//!   closed.
 
 use std::collections::BTreeSet;
 
@@ -42,7 +44,8 @@ pub struct Unreadable {
 }
 
 impl Compatibility {
-    /// Returns the name of a facilitator whose unknown entries may have been meant for `review` of `assessment`.
+    /// Returns the name of a facilitator whose unknown entries may have been meant for `review` of
+    /// `assessment`.
     pub fn newer_facilitator(&self, assessment: AssessmentId, review: ReviewId) -> Option<&str> {
         let scopes = [
             UnreadableScope::Workspace,

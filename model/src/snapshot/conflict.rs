@@ -87,7 +87,8 @@ impl SharedValue {
 
 /// Conflicts in one member's answers that were still unresolved at the reveal.
 ///
-/// “Fixed” means frozen, not repaired: the reveal pinned the answers, so the member can't choose any more.
+/// “Fixed” means frozen, not repaired: the reveal pinned the answers, so the member can't choose
+/// any more.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 pub struct FixedConflict {
     pub review: ReviewId,
@@ -96,7 +97,8 @@ pub struct FixedConflict {
 }
 
 impl Review {
-    /// Returns the members whose own devices wrote conflicting answers, as far as this device can read them.
+    /// Returns the members whose own devices wrote conflicting answers, as far as this device can
+    /// read them.
     pub fn members_with_conflicts(&self) -> Vec<MemberId> {
         let has_conflict = |it: &&LaneView| it.answers.values().any(AnswerState::is_conflict);
         self.lanes.values().filter(has_conflict).map(|it| it.member).collect()

@@ -1,4 +1,5 @@
-//! Continuing in a new workspace: the parts that are taken along, and the origin of a review that was.
+//! Continuing in a new workspace: the parts that are taken along, and the origin of a review that
+//! was.
 
 use muster_base::ids::MemberId;
 use muster_scoring::{
@@ -34,7 +35,8 @@ pub struct Continuation<'a> {
 }
 
 impl Workspace {
-    /// Returns the parts that a new workspace takes along. It needs no role, because every member reads them.
+    /// Returns the parts that a new workspace takes along. It needs no role, because every member
+    /// reads them.
     pub fn continuation(&self) -> Continuation<'_> {
         let mut all: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
         all.sort_by_key(|it| (it.as_of, it.ordinal));
@@ -66,7 +68,8 @@ impl Workspace {
         self.id != other.id && origins.any(|it| it.fingerprint == latest.fingerprint)
     }
 
-    /// Returns whether the review before `review` is a copy, and `guest` answered its original on their own device.
+    /// Returns whether the review before `review` is a copy, and `guest` answered its original on
+    /// their own device.
     pub fn used_muster_before(&self, review: &Review, guest: MemberId) -> bool {
         let copy =
             self.review_before(review).filter(|it| !it.is_imported() && it.origin().is_some());
@@ -77,11 +80,12 @@ impl Workspace {
             .any(|it| it.recording.is_none())
     }
 
-    /// Returns the origin for a copy of `review`, with this workspace's member ids. A copy passes its own origin on,
-    /// unless it was signed here.
+    /// Returns the origin for a copy of `review`, with this workspace's member ids. A copy passes
+    /// its own origin on, unless it was signed here.
     pub fn origin_for_copy(&self, review: &Review) -> Option<ReviewOrigin> {
         let signatures = self.sign_off(review.id).into_iter().flat_map(|it| &it.signatures);
-        // A copy has no marks, so it names only those who signed on a device that no other member could hold.
+        // A copy has no marks, so it names only those who signed on a device that no other member
+        // could hold.
         let signatures = signatures.filter(|signature| {
             signature.is_valid()
                 && !signature.outdated

@@ -24,12 +24,14 @@ impl Workspace {
         self.sign_off(review.id).is_some_and(|it| it.all_signatures().next().is_some())
     }
 
-    /// Returns the numbers of the earlier versions of `review` that have a valid signature, in ascending order.
+    /// Returns the numbers of the earlier versions of `review` that have a valid signature, in
+    /// ascending order.
     pub fn earlier_versions(&self, review: &Review) -> Vec<usize> {
         (1..review.version()).filter(|it| self.signed_version(review, *it).is_some()).collect()
     }
 
-    /// Returns the workspace with one of the [earlier versions](Self::earlier_versions) of `review` in its place.
+    /// Returns the workspace with one of the [earlier versions](Self::earlier_versions) of `review`
+    /// in its place.
     pub fn with_version(&self, review: &Review, version: usize) -> Option<Self> {
         let mut signed = self.signed_version(review, version)?.clone();
         signed.ordinal = review.ordinal;
@@ -68,7 +70,8 @@ impl Workspace {
         later.filter(|it| self.is_in_series(review, it.assessment)).min_by_key(|it| it.ordinal)
     }
 
-    /// Returns whether a review before `review` in its series was corrected, or removed although it was signed.
+    /// Returns whether a review before `review` in its series was corrected, or removed although it
+    /// was signed.
     pub fn follows_correction(&self, review: &Review) -> bool {
         let corrected = self.reviews.values().filter(|it| !it.corrections.is_empty());
         let removed = self.removed_reviews.values().filter(|it| it.is_signed);

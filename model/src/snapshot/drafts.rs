@@ -1,6 +1,7 @@
 //! *Drafts*: answers that stay on the respondent's device until they are sent.
 //!
-//! **Invariant:** a draft changes only the current answers and notes of the user's own lane. No result depends on it.
+//! **Invariant:** a draft changes only the current answers and notes of the user's own lane. No
+//! result depends on it.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -52,7 +53,8 @@ impl Draft {
         self.answer().is_some_and(|it| has_any_text(it, texts))
     }
 
-    /// Returns only its level. An open answer, or a reason why the question doesn't apply, leaves nothing to send.
+    /// Returns only its level. An open answer, or a reason why the question doesn't apply, leaves
+    /// nothing to send.
     pub fn without_free_text(&self) -> Option<Self> {
         let mut value = self.answer()?.value.clone();
         value.text_mut().is_none().then(|| Self::Answered(Answer::new(value)))
@@ -98,7 +100,8 @@ pub struct LaneDrafts {
     sent: Arc<BTreeMap<NodeId, AnswerState>>,
 }
 
-/// Returns whether a member with `role` answers in drafts. What a facilitator enters counts at once.
+/// Returns whether a member with `role` answers in drafts. What a facilitator enters counts at
+/// once.
 pub fn answers_in_drafts(secrecy: Secrecy, role: Option<Role>) -> bool {
     secrecy == Secrecy::Blind && role == Some(Role::Respondent)
 }
@@ -195,12 +198,14 @@ impl Workspace {
         lanes.flat_map(|it| &it.drafts).map(|it| it.questions.len()).sum()
     }
 
-    /// Returns whether the user's next answer in `review` is a draft. After a promotion, that holds until they send.
+    /// Returns whether the user's next answer in `review` is a draft. After a promotion, that holds
+    /// until they send.
     pub fn keeps_drafts(&self, review: &Review) -> bool {
         answers_in_drafts(review.secrecy, self.my_role()) || self.has_drafts(review)
     }
 
-    /// Returns the number of the user's answers in each running review in which they have begun, and have sent nothing.
+    /// Returns the number of the user's answers in each running review in which they have begun,
+    /// and have sent nothing.
     pub fn unsent_counts(&self) -> BTreeMap<ReviewId, usize> {
         let count = |review: &Arc<Review>| {
             let lane = review.lanes.get(&self.me?).filter(|it| it.submitted.is_none())?;

@@ -1,7 +1,8 @@
 //! The first estimate: a series that begins with the short form.
 //!
-//! **Invariant:** it isn't signed, and no later review is compared with it. It grows into the first review by asking
-//! all questions, at the latest when another person gets some. Only 0.3.0 signed estimates.
+//! **Invariant:** it isn't signed, and no later review is compared with it. It grows into the first
+//! review by asking all questions, at the latest when another person gets some. Only 0.3.0 signed
+//! estimates.
 
 use std::sync::Arc;
 
@@ -35,7 +36,8 @@ impl Workspace {
         review
     }
 
-    /// Returns whether `review` is a first estimate in which other people already have questions, as 0.4.0 allowed.
+    /// Returns whether `review` is a first estimate in which other people already have questions,
+    /// as 0.4.0 allowed.
     pub fn is_team_estimate(&self, review: &Review) -> bool {
         self.is_first_estimate(review)
             && (review.lanes.keys().any(|it| Some(*it) != self.me)

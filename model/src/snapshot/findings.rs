@@ -1,10 +1,11 @@
 //! The one list of findings of a series, with Muster's proposals.
 //!
-//! Every review proposes a finding for each failed essential or check, and for its worst gaps. It proposes to reopen a fixed
-//! finding whose subject hasn't risen. Editing a proposal takes it, and so does finishing the review.
+//! Every review proposes a finding for each failed essential or check, and for its worst gaps. It
+//! proposes to reopen a fixed finding whose subject hasn't risen. Editing a proposal takes it, and
+//! so does finishing the review.
 //!
-//! **Invariant:** only a person changes the state of a stored finding, no finding changes a rating, and no proposal comes
-//! from hidden answers.
+//! **Invariant:** only a person changes the state of a stored finding, no finding changes a rating,
+//! and no proposal comes from hidden answers.
 
 mod proposals;
 
@@ -101,7 +102,8 @@ impl ListedFinding {
             && self.change.as_ref().is_some_and(|it| it.earlier_actions.contains(&action.id))
     }
 
-    /// Returns whether `level` is above the lowest one at which the finding is known to have fallen short.
+    /// Returns whether `level` is above the lowest one at which the finding is known to have fallen
+    /// short.
     pub fn is_improved_by(&self, framework: &Framework, level: &OptionId) -> bool {
         let Some(scale) =
             self.questions.first().and_then(|it| framework.scale_of(framework.node(it)?))
@@ -113,7 +115,8 @@ impl ListedFinding {
         scale.level_number(level) > before.min()
     }
 
-    /// Returns whether `action` is listed with the finding: it is neither of an earlier fix, nor open after the last one.
+    /// Returns whether `action` is listed with the finding: it is neither of an earlier fix, nor
+    /// open after the last one.
     pub fn has_in_row(&self, action: &Action) -> bool {
         !self.is_of_earlier_fix(action) && (self.state().is_open() || action.is_closed())
     }
@@ -233,7 +236,8 @@ impl Workspace {
         list
     }
 
-    /// Returns the questions whose findings were fixed since the review before `review`. Their last answers are out of date.
+    /// Returns the questions whose findings were fixed since the review before `review`. Their last
+    /// answers are out of date.
     pub fn questions_fixed_since_last(&self, review: &Review) -> BTreeSet<NodeId> {
         let Some((before, plan)) =
             self.review_before(review).zip(self.plans.get(&self.planned_in(review)))
@@ -256,7 +260,8 @@ impl Workspace {
         records.into_iter().map(|(id, it)| ListedFinding::new(id, it, plan)).collect()
     }
 
-    /// Shows the actions of fixed and accepted findings as closed. A concurrent edit or format 3 may have left one open.
+    /// Shows the actions of fixed and accepted findings as closed. A concurrent edit or format 3
+    /// may have left one open.
     pub(super) fn close_actions_with_findings(&mut self) {
         for (assessment, mut plan) in self.plans.clone() {
             let open: Vec<Action> =
@@ -275,7 +280,8 @@ impl Workspace {
                 else {
                     continue;
                 };
-                // An action that the facilitator hadn't seen stays open. Format 3 recorded neither author nor actions.
+                // An action that the facilitator hadn't seen stays open. Format 3 recorded neither
+                // author nor actions.
                 let was_seen =
                     |it: &Action| change.occasion.by.is_none() || change.actions.contains(&it.id);
                 for action in open.iter().filter(|it| finding.is_addressed_by(it) && was_seen(it)) {
@@ -289,7 +295,8 @@ impl Workspace {
         }
     }
 
-    /// Returns the assessment whose plan holds the findings, actions and checks of the series of `review`.
+    /// Returns the assessment whose plan holds the findings, actions and checks of the series of
+    /// `review`.
     pub fn planned_in(&self, review: &Review) -> AssessmentId {
         match self.assessments.get(&review.assessment) {
             Some(assessment) if review.is_unread() || !review.is_superseded => {
@@ -305,7 +312,8 @@ impl Workspace {
         last.filter(|it| it.id != review.id).unwrap_or(review)
     }
 
-    /// Returns `review` if all members can see its result. While it is secret or unanswered, the previous one stands in.
+    /// Returns `review` if all members can see its result. While it is secret or unanswered, the
+    /// previous one stands in.
     pub fn rated_review<'a>(&'a self, review: &'a Review) -> Option<&'a Review> {
         let is_shared = !review.hides_answers() && review.has_complete_result();
         let is_unanswered = review.state == ReviewState::Open
@@ -321,8 +329,8 @@ impl Workspace {
         self.earlier_results(review).pop()
     }
 
-    /// Returns such reviews, oldest first. It leaves out a first estimate, and an abandoned review that holds only what
-    /// was carried over.
+    /// Returns such reviews, oldest first. It leaves out a first estimate, and an abandoned review
+    /// that holds only what was carried over.
     pub(crate) fn earlier_results<'a>(&'a self, review: &'a Review) -> Vec<&'a Review> {
         let mut all = self.review_series(review);
         all.retain(|it| {
@@ -369,7 +377,8 @@ impl FindingList<'_> {
         self.findings.iter().find(|it| it.id == *id)
     }
 
-    /// Gives `finding` the latest level and check of its first question, and the severity that follows from them.
+    /// Gives `finding` the latest level and check of its first question, and the severity that
+    /// follows from them.
     fn add_present_state(&self, framework: Option<&Framework>, finding: &mut ListedFinding) {
         let Some(question) = finding.questions.first().cloned() else { return };
         finding.shortfall = self.shortfall_of(&question).map(|it| it.level.clone());
@@ -404,7 +413,8 @@ impl FindingList<'_> {
         actions
     }
 
-    /// Returns the id for the suggested fix of `finding`. It is the same on every device, so that the fix is planned once.
+    /// Returns the id for the suggested fix of `finding`. It is the same on every device, so that
+    /// the fix is planned once.
     pub fn suggested_action_id(&self, finding: &Name) -> ActionId {
         let mut ids = blake3::Hasher::new_derive_key("muster suggested action v1")
             .update(finding.as_str().as_bytes())
@@ -419,7 +429,8 @@ impl FindingList<'_> {
         }
     }
 
-    /// Returns the passed check that can serve as the retest of `finding`: it is new, and fixed no other finding.
+    /// Returns the passed check that can serve as the retest of `finding`: it is new, and fixed no
+    /// other finding.
     pub fn passed_retest<'f>(&self, finding: &'f ListedFinding) -> Option<&'f Check> {
         let check = finding
             .check
@@ -436,7 +447,8 @@ impl FindingList<'_> {
         (!is_used && finding.opened.check != outcome).then_some(check)
     }
 
-    /// Returns whether a retest at `level` can fix `finding`. It has to be higher, unless another finding keeps the level down.
+    /// Returns whether a retest at `level` can fix `finding`. It has to be higher, unless another
+    /// finding keeps the level down.
     pub(crate) fn may_be_fixed_at(
         &self,
         framework: &Framework,
@@ -467,8 +479,8 @@ impl FindingList<'_> {
         }
     }
 
-    /// Returns the occasion of the fix of `finding`. If the running review hasn't rated its subject yet, that rating will
-    /// show whether the fix worked, so it counts as made before that review.
+    /// Returns the occasion of the fix of `finding`. If the running review hasn't rated its subject
+    /// yet, that rating will show whether the fix worked, so it counts as made before that review.
     pub(crate) fn occasion_of_fix(
         &self,
         workspace: &Workspace,
@@ -485,14 +497,16 @@ impl FindingList<'_> {
         }
     }
 
-    /// Returns the entries that store the proposals, the final numbers, and the findings of format 3.
+    /// Returns the entries that store the proposals, the final numbers, and the findings of
+    /// format 3.
     pub fn entries_to_take_all(&self, now: &Occasion) -> Vec<FollowUpEntry> {
         let entries =
             self.findings.iter().chain(&self.deleted).flat_map(|it| it.entries_to_keep(now));
         entries.filter(|(key, value)| self.plan.follow_ups.get(key) != value.as_ref()).collect()
     }
 
-    /// Returns the findings with their current fields, for another plan. Proposals are left out, as they return by themselves.
+    /// Returns the findings with their current fields, for another plan. Proposals are left out, as
+    /// they return by themselves.
     pub fn records_to_copy(&self) -> impl Iterator<Item = (&Name, FindingRecord)> {
         let kept = self
             .findings
@@ -521,12 +535,14 @@ impl FindingList<'_> {
         self.shortfall_of(question).is_some()
     }
 
-    /// Returns whether all that is known of `question` is the lead's judgement. That is no sign of a fix.
+    /// Returns whether all that is known of `question` is the lead's judgement. That is no sign of
+    /// a fix.
     pub fn is_judged(&self, question: &NodeId) -> bool {
         self.judged_subjects.contains(question)
     }
 
-    /// Returns whether a good rating of `question` would be due to missing answers. That is no sign of a fix either.
+    /// Returns whether a good rating of `question` would be due to missing answers. That is no sign
+    /// of a fix either.
     pub fn is_silenced(&self, question: &NodeId) -> bool {
         self.silenced_subjects.contains(question)
     }
@@ -535,7 +551,8 @@ impl FindingList<'_> {
         self.shortfalls.iter().find(|it| it.question == *question)
     }
 
-    /// Returns a record for a new finding about `questions`, with the severity that Muster suggests.
+    /// Returns a record for a new finding about `questions`, with the severity that Muster
+    /// suggests.
     pub(crate) fn new_record(&self, questions: Vec<NodeId>, now: Occasion) -> FindingRecord {
         let mut record = FindingRecord::new(self.free_number(), now, questions);
         let first = record.questions.first();
@@ -558,14 +575,16 @@ impl FindingList<'_> {
         record
     }
 
-    /// Returns the lowest number that isn't used. So taking one proposal doesn't renumber the others.
+    /// Returns the lowest number that isn't used. So taking one proposal doesn't renumber the
+    /// others.
     fn free_number(&self) -> usize {
         let used: BTreeSet<usize> =
             self.findings.iter().chain(&self.deleted).map(|it| it.number).collect();
         (1..=used.len()).find(|it| !used.contains(it)).unwrap_or(used.len() + 1)
     }
 
-    /// Renumbers findings that got the same number on two devices. The one that was opened first keeps it.
+    /// Renumbers findings that got the same number on two devices. The one that was opened first
+    /// keeps it.
     fn separate_numbers(&mut self) {
         self.findings.sort_by_key(|it| it.opened.day);
         let mut used = BTreeSet::new();
@@ -578,7 +597,8 @@ impl FindingList<'_> {
 }
 
 impl Review {
-    /// Returns the rated questions as findings see them: targets that were set after the closing are ignored.
+    /// Returns the rated questions as findings see them: targets that were set after the closing
+    /// are ignored.
     pub fn standings_for_findings<'a>(
         &'a self,
         framework: &'a Framework,

@@ -1,8 +1,8 @@
 //! The names that a review keeps from its first signature or its closing on.
 //!
-//! Members can be renamed at any time. Without fixed names, swapping two names would give one person's signed answers
-//! to another, so only their spelling can be corrected. Titles can still be changed, because users find reviews by them;
-//! views then name the earlier title.
+//! Members can be renamed at any time. Without fixed names, swapping two names would give one
+//! person's signed answers to another, so only their spelling can be corrected. Titles can still be
+//! changed, because users find reviews by them; views then name the earlier title.
 
 use std::collections::BTreeMap;
 
@@ -12,8 +12,8 @@ use super::{Review, Workspace};
 use crate::control::Member;
 
 impl Workspace {
-    /// Returns the workspace with the names that members have in `review`; `None` if these are the current
-    /// ones. Every view of a single review is made from this workspace.
+    /// Returns the workspace with the names that members have in `review`; `None` if these are the
+    /// current ones. Every view of a single review is made from this workspace.
     pub fn with_names_of(&self, review: &Review) -> Option<Self> {
         let people = &review.fixed_names.as_ref()?.people;
         let keeps_fixed = |it: &Member| {
@@ -33,7 +33,8 @@ impl Workspace {
         Some(workspace)
     }
 
-    /// Returns the titles that changed since `review` was signed or closed: the earlier one and the current one.
+    /// Returns the titles that changed since `review` was signed or closed: the earlier one and the
+    /// current one.
     pub fn changed_titles<'a>(&'a self, review: &'a Review) -> Vec<(&'a str, &'a str)> {
         let assessment = self.assessments.get(&review.assessment);
         let (Some(fixed), Some(assessment)) = (&review.fixed_names, assessment) else {
@@ -45,10 +46,12 @@ impl Workspace {
     }
 }
 
-/// Returns whether the current name of `member` differs from their `fixed` one only by a typo, and resembles no other.
+/// Returns whether the current name of `member` differs from their `fixed` one only by a typo, and
+/// resembles no other.
 fn is_respelled(member: &Member, fixed: &BTreeMap<MemberId, String>) -> bool {
     let current = member.name.to_lowercase();
-    // Number of letters that may be wrong, missing or swapped. Two would turn one short name into another.
+    // Number of letters that may be wrong, missing or swapped. Two would turn one short name into
+    // another.
     let max_errors = if current.chars().count() > 7 { 2 } else { 1 };
     fixed.iter().all(|(id, name)| {
         let is_near = strsim::osa_distance(&name.to_lowercase(), &current) <= max_errors

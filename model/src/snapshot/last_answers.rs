@@ -46,7 +46,8 @@ impl LastAnswer {
 }
 
 impl Workspace {
-    /// Returns the [previous answers](Self::previous_answer) of `member` to `questions`, each with its status.
+    /// Returns the [previous answers](Self::previous_answer) of `member` to `questions`, each with
+    /// its status.
     pub fn last_answers(
         &self,
         review: &Review,
@@ -76,7 +77,8 @@ impl Workspace {
         questions.iter().filter_map(last_answer).collect()
     }
 
-    /// Returns the previous answer that `member` may repeat with the question in view: any that isn't older than a fix.
+    /// Returns the previous answer that `member` may repeat with the question in view: any that
+    /// isn't older than a fix.
     pub fn answer_to_repeat(
         &self,
         review: &Review,
@@ -89,7 +91,8 @@ impl Workspace {
 }
 
 impl Review {
-    /// Returns whether words of `member` about `question` wait for a facilitator. They may report a change.
+    /// Returns whether words of `member` about `question` wait for a facilitator. They may report a
+    /// change.
     pub fn has_unclear_line(&self, member: MemberId, question: &NodeId) -> bool {
         self.dossier.unclear_lines.iter().any(|line| {
             line.member == member

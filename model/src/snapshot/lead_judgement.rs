@@ -1,11 +1,12 @@
 //! Ratings that rest on the lead's word or on silence, instead of a check or an answer.
 //!
-//! A rating is *the lead's judgement* if it is an agreement without a check that is above every answer, has no answer, or
-//! says “not applicable” where everyone chose a level. Any other agreement is the team's answer. A lead's own answer to a
-//! question that only others were asked is a guess by another route: it supports nothing, and a rating that needs it is a
-//! judgement too.
+//! A rating is *the lead's judgement* if it is an agreement without a check that is above every
+//! answer, has no answer, or says “not applicable” where everyone chose a level. Any other
+//! agreement is the team's answer. A lead's own answer to a question that only others were asked is
+//! a guess by another route: it supports nothing, and a rating that needs it is a judgement too.
 //!
-//! **Invariant:** this changes no rating and is stored nowhere, so older programs arrive at the same fingerprint.
+//! **Invariant:** this changes no rating and is stored nowhere, so older programs arrive at the
+//! same fingerprint.
 
 use std::collections::BTreeSet;
 
@@ -19,10 +20,12 @@ use muster_scoring::{
 use super::{Review, Workspace, rating::given_answers};
 use crate::control::op::Role;
 
-/// Number of colleagues' answers from which the recorder's own answer no longer supports an agreement.
+/// Number of colleagues' answers from which the recorder's own answer no longer supports an
+/// agreement.
 const ENOUGH_COLLEAGUES: usize = 2;
 
-/// Levels above a single colleague's answer from which it doesn't either. That is no longer a compromise.
+/// Levels above a single colleague's answer from which it doesn't either. That is no longer a
+/// compromise.
 const WIDE_GAP: usize = 2;
 
 /// The levels that people chose for a question, by their numbers; `None` for “not applicable”.
@@ -138,7 +141,8 @@ impl Review {
             Some(level) => {
                 choices.iter().all(|&(_, choice)| choice < scale.level_number(&level.id))
             }
-            // A question that the review doesn't ask is “not applicable” too, whatever was answered.
+            // A question that the review doesn't ask is “not applicable” too, whatever was
+            // answered.
             None => {
                 outcome.value == QuestionValue::NotApplicable
                     && outcome.not_applicable > 0
@@ -147,7 +151,8 @@ impl Review {
         }
     }
 
-    /// Returns the people who called `question` weak when they last answered it, and give no level in this review.
+    /// Returns the people who called `question` weak when they last answered it, and give no level
+    /// in this review.
     pub fn silent_critics(&self, framework: &Framework, question: &NodeId) -> Vec<MemberId> {
         let scale = framework.node(question).and_then(|it| framework.scale_of(it));
         let Some(scale) = scale.filter(|_| self.check_of(question).is_none()) else {
@@ -161,8 +166,8 @@ impl Review {
         critics.into_iter().map(|(member, _)| member).collect()
     }
 
-    /// Returns whether `question` can only seem to have recovered, because its critics are silent and nobody has new or
-    /// better knowledge of it.
+    /// Returns whether `question` can only seem to have recovered, because its critics are silent
+    /// and nobody has new or better knowledge of it.
     pub(super) fn has_risen_by_silence(&self, framework: &Framework, question: &NodeId) -> bool {
         let Some(scale) = framework.node(question).and_then(|it| framework.scale_of(it)) else {
             return false;
@@ -204,7 +209,8 @@ impl Workspace {
             return review.is_rated_by_guess(framework, scale, question);
         }
         let Some(claim) = review.claim(scale, question) else { return false };
-        // A lasting agreement stays what it was in the review that made it, until a colleague's answer reaches it.
+        // A lasting agreement stays what it was in the review that made it, until a colleague's
+        // answer reaches it.
         let mut review = review;
         while review.earlier_agreement(question).is_some() {
             if claim.is_supported_by_colleague(&review.choices(framework, scale, question)) {
@@ -217,14 +223,16 @@ impl Workspace {
             };
             match before.filter(|it| has_agreement(it)) {
                 Some(before) => review = before,
-                // That review was removed, or can't be read here. Its last levels are the best that is known.
+                // That review was removed, or can't be read here. Its last levels are the best that
+                // is known.
                 None => return !claim.is_supported(&review.earlier_choices(scale, question)),
             }
         }
         !claim.is_supported(&review.choices(framework, scale, question))
     }
 
-    /// Returns the result that `review` would have without the lead's judgements; `None` if it has none.
+    /// Returns the result that `review` would have without the lead's judgements; `None` if it has
+    /// none.
     pub fn result_without_judgements(&self, review: &Review) -> Option<ReviewOutcome> {
         let judgements = self.lead_judgements(review);
         judgements.first()?;

@@ -22,7 +22,8 @@ pub enum MarkedUseKind {
     Withdrew,
     /// It signed the review off.
     Signed,
-    /// Its member commented or recorded an agreed answer since its admission. These don't name their device.
+    /// Its member commented or recorded an agreed answer since its admission. These don't name
+    /// their device.
     MayHaveDecided,
 }
 
@@ -32,18 +33,18 @@ impl Workspace {
         self.marks.get(&answer.device?)
     }
 
-    /// Returns whether `mark` is on a former guest's first device, and no other was admitted in their name. If one was,
-    /// either may be the false one: an admission can be backdated.
+    /// Returns whether `mark` is on a former guest's first device, and no other was admitted in
+    /// their name. If one was, either may be the false one: an admission can be backdated.
     pub fn is_uncontested(&self, mark: &DeviceMark) -> bool {
         let mut marks = self.marks.values().filter(|it| it.member == mark.member);
         mark.is_first && marks.all(|it| it.is_first || it.other_holder().is_none())
     }
 
-    /// Returns the uses in `review` of marked devices that another member could hold. Answers that can't be read here
-    /// aren't found.
+    /// Returns the uses in `review` of marked devices that another member could hold. Answers that
+    /// can't be read here aren't found.
     ///
-    /// Of an [uncontested](Self::is_uncontested) device only signatures are listed: its inviter could record any answer
-    /// for the guest anyway, but couldn't sign for them.
+    /// Of an [uncontested](Self::is_uncontested) device only signatures are listed: its inviter
+    /// could record any answer for the guest anyway, but couldn't sign for them.
     pub fn marked_devices_in<'a>(&'a self, review: &'a Review) -> Vec<MarkedDeviceUse<'a>> {
         let mut uses = Vec::new();
         for (device, mark) in self.marks.iter().filter(|(_, it)| it.other_holder().is_some()) {
@@ -78,7 +79,8 @@ impl Workspace {
         uses
     }
 
-    /// Returns whether the user can approve `device` here: it is a marked one of theirs, and this device has no mark.
+    /// Returns whether the user can approve `device` here: it is a marked one of theirs, and this
+    /// device has no mark.
     pub fn may_approve(&self, device: &DeviceId) -> bool {
         let is_own = self.marks.get(device).is_some_and(|it| Some(it.member) == self.me);
         is_own && !self.marks.contains_key(&self.device)

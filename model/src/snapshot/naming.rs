@@ -1,6 +1,7 @@
 //! Checks whether a name or title is already in use.
 //!
-//! Two devices may give the same name concurrently. Then both items keep it, and either can be renamed.
+//! Two devices may give the same name concurrently. Then both items keep it, and either can be
+//! renamed.
 
 use muster_base::{
     ids::{AssessmentId, ReviewId},
@@ -24,8 +25,8 @@ impl Workspace {
         })
     }
 
-    /// Returns whether `target` can't be renamed to `name`, because another item of its kind has that name or one that
-    /// looks the same.
+    /// Returns whether `target` can't be renamed to `name`, because another item of its kind has
+    /// that name or one that looks the same.
     pub fn is_taken(&self, target: RenameTarget, name: &str) -> bool {
         let same = |it: &str| is_same_name(it, name);
         match target {
@@ -52,7 +53,8 @@ impl Workspace {
         }
     }
 
-    /// Returns the pairs of `selected` members whose names look alike, the one who joined earlier first.
+    /// Returns the pairs of `selected` members whose names look alike, the one who joined earlier
+    /// first.
     pub fn lookalikes(&self, selected: impl Fn(&Member) -> bool) -> Vec<(&Member, &Member)> {
         let mut members: Vec<&Member> = self.members.values().filter(|it| selected(it)).collect();
         members.sort_by_key(|it| it.seniority);
@@ -64,7 +66,8 @@ impl Workspace {
         pairs.collect()
     }
 
-    /// Returns the other members who had the name of `member` at another time, and now have a different one.
+    /// Returns the other members who had the name of `member` at another time, and now have a
+    /// different one.
     pub fn other_bearers<'a>(&'a self, member: &'a Member) -> impl Iterator<Item = &'a Member> {
         let is_same = |name: &String| look_alike(name, &member.name);
         let renamed =
@@ -72,8 +75,8 @@ impl Workspace {
         renamed.filter_map(|(id, _)| self.members.get(id)).filter(move |it| !is_same(&it.name))
     }
 
-    /// Returns the title of a review. Its short id is appended if another review in the same series of assessments has
-    /// that title.
+    /// Returns the title of a review. Its short id is appended if another review in the same series
+    /// of assessments has that title.
     pub fn distinct_title(&self, review: &Review) -> String {
         if self.is_taken(RenameTarget::Review(review.id), &review.title) {
             format!("{} ({})", review.title, review.id.short())
@@ -82,12 +85,14 @@ impl Workspace {
         }
     }
 
-    /// Returns whether an assessment has this title, ignoring case, spacing and invisible characters.
+    /// Returns whether an assessment has this title, ignoring case, spacing and invisible
+    /// characters.
     pub fn has_assessment(&self, title: &str) -> bool {
         self.assessments.values().any(|it| is_same_name(&it.title, title))
     }
 
-    /// Returns whether a review of `assessment`, or of another assessment in its series, has the title already.
+    /// Returns whether a review of `assessment`, or of another assessment in its series, has the
+    /// title already.
     pub fn has_review(&self, assessment: AssessmentId, title: &str) -> bool {
         self.has_other_review(assessment, None, title)
     }
@@ -103,8 +108,8 @@ impl Workspace {
         others.any(|it| versions.contains(&it.assessment) && is_same_name(&it.title, title))
     }
 
-    /// Returns the assessment `id` and the others of its series: those with the same title and scope, and a version of
-    /// the same framework.
+    /// Returns the assessment `id` and the others of its series: those with the same title and
+    /// scope, and a version of the same framework.
     pub fn versions_of(&self, id: AssessmentId) -> Vec<AssessmentId> {
         let Some(assessment) = self.assessments.get(&id) else { return Vec::new() };
         let is_version = |it: &&Assessment| self.is_same_series(assessment, it);

@@ -1,5 +1,5 @@
-//! Participation in a review: the members who have answered, those who haven't submitted, and those whose answers
-//! can't be read.
+//! Participation in a review: the members who have answered, those who haven't submitted, and those
+//! whose answers can't be read.
 
 use std::collections::BTreeMap;
 
@@ -44,13 +44,15 @@ impl Review {
         self.with_closing_question(framework, assigned)
     }
 
-    /// Returns whether `member` takes part in one of these `roles`: in a finished review, as of its end.
+    /// Returns whether `member` takes part in one of these `roles`: in a finished review, as of its
+    /// end.
     pub(super) fn has_role(&self, member: MemberId, roles: &[Role]) -> bool {
         let own = self.inputs.as_ref().and_then(|it| it.roles.get(&member));
         own.is_some_and(|own| roles.iter().any(|it| it.name() == own))
     }
 
-    /// Returns the members who answered anything, and those whose answers this device can't decrypt.
+    /// Returns the members who answered anything, and those whose answers this device can't
+    /// decrypt.
     pub fn respondents(&self) -> Vec<AnswerCount> {
         let count = |it: &LaneView| {
             let answers = (it.access != LaneAccess::Sealed).then(|| count_answers(&it.answers));
@@ -59,8 +61,8 @@ impl Review {
         self.lanes.values().map(count).filter(|it| it.answers != Some(0)).collect()
     }
 
-    /// Returns the members whose answers count although nothing is assigned to them. In a review without assignments
-    /// there are none: all members may answer.
+    /// Returns the members whose answers count although nothing is assigned to them. In a review
+    /// without assignments there are none: all members may answer.
     pub fn unassigned_respondents(&self) -> Vec<AnswerCount> {
         if self.assignments.is_empty() {
             return Vec::new();
@@ -78,9 +80,10 @@ impl Review {
 }
 
 impl Workspace {
-    /// Returns the members whose answers are still expected: those who haven't submitted, except guests who have
-    /// answered, the user in a [private](super::ReviewContent::is_private) review, and a founder who finished while working alone.
-    /// None of these has anything to submit. A guest whose email left last time's answers open is still awaited.
+    /// Returns the members whose answers are still expected: those who haven't submitted, except
+    /// guests who have answered, the user in a [private](super::ReviewContent::is_private) review,
+    /// and a founder who finished while working alone. None of these has anything to submit. A
+    /// guest whose email left last time's answers open is still awaited.
     pub fn awaited_members(&self, review: &Review) -> Vec<MemberId> {
         let has_nothing_to_submit = |lane: &LaneView| {
             (self.is_guest(lane.member)
@@ -117,8 +120,9 @@ impl Workspace {
         names.len()
     }
 
-    /// Returns whether `invite` asked a new person to `review`, and was still unused when collecting ended. Nothing that
-    /// happens to it afterwards changes that, so a signed page keeps its count.
+    /// Returns whether `invite` asked a new person to `review`, and was still unused when
+    /// collecting ended. Nothing that happens to it afterwards changes that, so a signed page keeps
+    /// its count.
     fn was_invited_in_vain(&self, review: &Review, invite: &Invite) -> bool {
         let end = review.revealed.unwrap_or(Invite::WHILE_COLLECTING);
         let is_late_withdrawal = |line: &HistoryLine| {
@@ -140,7 +144,8 @@ impl Workspace {
             && (!invite.revoked || self.events.iter().any(is_late_withdrawal))
     }
 
-    /// Returns whether the guest of `lane` has answered by email or form, and has yet to confirm some of last time's answers.
+    /// Returns whether the guest of `lane` has answered by email or form, and has yet to confirm
+    /// some of last time's answers.
     fn has_last_answers_open(&self, review: &Review, lane: &LaneView) -> bool {
         let mut recordings =
             lane.answers.values().filter_map(|it| it.now.answer.as_ref()?.recording);
@@ -153,7 +158,8 @@ impl Workspace {
         self.last_answers(review, lane.member, &open).values().any(LastAnswer::is_offered)
     }
 
-    /// Returns whether the founder answered all their questions in `lane` before the first colleague was admitted.
+    /// Returns whether the founder answered all their questions in `lane` before the first
+    /// colleague was admitted.
     fn was_completed_alone(&self, review: &Review, lane: &LaneView) -> bool {
         let is_founder = self.members.get(&lane.member).is_some_and(|it| it.seniority == 0);
         if !is_founder {
@@ -175,12 +181,13 @@ impl Workspace {
 
     /// Returns the members whose answers count but can't be read yet, as far as this device knows.
     ///
-    /// Either the answers haven't arrived here, or only the device that wrote them has their key. That device has to
-    /// sync.
+    /// Either the answers haven't arrived here, or only the device that wrote them has their key.
+    /// That device has to sync.
     pub fn members_with_unavailable_answers(&self, review: &Review) -> Vec<MemberId> {
         let are_own_on_other_device = self.has_sealed_answers(review.id);
         let is_unavailable = |lane: &&LaneView| {
-            // The author of the reveal lacked the key. A device that has it publishes it when the reveal arrives.
+            // The author of the reveal lacked the key. A device that has it publishes it when the
+            // reveal arrives.
             let awaits_key = review.revealed.is_some()
                 && lane.submitted.is_some()
                 && lane.access == LaneAccess::Sealed;

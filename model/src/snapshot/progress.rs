@@ -1,7 +1,7 @@
 //! Progress of a respondent: the number of their questions that have an answer.
 //!
-//! Open questions don't count in the result, so they are optional. They are part of neither the progress nor the
-//! decision whether a respondent is done.
+//! Open questions don't count in the result, so they are optional. They are part of neither the
+//! progress nor the decision whether a respondent is done.
 
 use muster_base::ids::{MemberId, NodeId};
 use muster_scoring::{
@@ -57,8 +57,8 @@ pub fn required_questions<'a>(framework: &Framework, asked: &[&'a Node]) -> Vec<
     if scored.is_empty() { asked.to_vec() } else { scored }
 }
 
-/// Estimates the time for the required ones of the `asked` questions. Two levels that only say whether a requirement is
-/// met call for a check, which takes longer.
+/// Estimates the time for the required ones of the `asked` questions. Two levels that only say
+/// whether a requirement is met call for a check, which takes longer.
 pub fn estimate_seconds(framework: &Framework, asked: &[&Node]) -> usize {
     let seconds = |question: &Node| {
         let is_check = framework.scale_of(question).is_some_and(|scale| {
@@ -70,7 +70,8 @@ pub fn estimate_seconds(framework: &Framework, asked: &[&Node]) -> usize {
 }
 
 impl Review {
-    /// Returns the questions that `member` is asked: those assigned, or all in a review without assignments.
+    /// Returns the questions that `member` is asked: those assigned, or all in a review without
+    /// assignments.
     pub fn questions_asked_of<'a>(
         &self,
         framework: &'a Framework,
@@ -83,12 +84,14 @@ impl Review {
         }
     }
 
-    /// Returns the current answer of `member`, even if it came too late to count. Returns `None` in a sealed lane.
+    /// Returns the current answer of `member`, even if it came too late to count. Returns `None` in
+    /// a sealed lane.
     pub fn answer_of(&self, member: MemberId, question: &NodeId) -> Option<&Answer> {
         self.lanes.get(&member)?.answers.get(question)?.now.answer.as_deref()
     }
 
-    /// Returns the progress of `member` with the questions that are assigned to them. A sealed lane has no answers.
+    /// Returns the progress of `member` with the questions that are assigned to them. A sealed lane
+    /// has no answers.
     pub fn progress_of(&self, framework: &Framework, member: MemberId) -> Progress {
         let assigned = self.questions_of(framework, member);
         Progress::count(framework, &assigned, |it| self.answer_of(member, it).is_some())

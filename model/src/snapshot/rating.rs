@@ -1,8 +1,10 @@
-//! The rule for a rating. It needs only this review, the latest check, and the previous review's last ratings.
+//! The rule for a rating. It needs only this review, the latest check, and the previous review's
+//! last ratings.
 //!
-//! 1. The framework combines the answers, unless the team agrees on a level. That lasts until an answer changes. A first
-//!    answer is a change; silence and “don't know” aren't.
-//! 2. A check outranks both, until it is repeated or they fall below it. The rating then follows them, up to the check.
+//! 1. The framework combines the answers, unless the team agrees on a level. That lasts until an
+//!    answer changes. A first answer is a change; silence and “don't know” aren't.
+//! 2. A check outranks both, until it is repeated or they fall below it. The rating then follows
+//!    them, up to the check.
 //!
 //! **Invariant:** hidden answers end no agreement and no check, because that would disclose them.
 
@@ -42,7 +44,8 @@ pub struct EarlierJudgement {
 }
 
 impl Review {
-    /// Adds the agreements that last and the checks that count to `inputs`, which has this review's answers and agreements.
+    /// Adds the agreements that last and the checks that count to `inputs`, which has this review's
+    /// answers and agreements.
     pub fn apply_judgement(&mut self, framework: &Framework, inputs: &mut ScoringInputs) {
         let earlier = Arc::clone(&self.earlier);
         for (question, last) in &earlier.ratings {
@@ -127,7 +130,8 @@ impl Review {
         (below.check == check.into()).then_some(&below.rating)
     }
 
-    /// Returns whether a person answers `question` for the first time, or otherwise than they last did.
+    /// Returns whether a person answers `question` for the first time, or otherwise than they last
+    /// did.
     pub fn has_changed_answers(&self, inputs: &ScoringInputs, question: &NodeId) -> bool {
         let last = self.earlier.ratings.get(question);
         let differs = |(member, value): (MemberId, &AnswerValue)| {
@@ -139,7 +143,8 @@ impl Review {
         !self.hides_answers() && given_answers(inputs, question).any(differs)
     }
 
-    /// Returns the last ratings at the end of this review. Levels that were never revealed are left out.
+    /// Returns the last ratings at the end of this review. Levels that were never revealed are left
+    /// out.
     pub fn last_ratings(&self, framework: &Framework) -> LastRatings {
         let mut ratings = self.earlier.ratings.clone();
         let Some(inputs) = self.inputs.as_deref().filter(|_| !self.hides_answers()) else {
@@ -188,7 +193,8 @@ impl Review {
         self.earlier.ratings.get(question)?.agreed.as_ref()
     }
 
-    /// Returns the latest check of `question`, if that was made before this review. The answers may have fallen below it.
+    /// Returns the latest check of `question`, if that was made before this review. The answers may
+    /// have fallen below it.
     pub fn earlier_check(&self, question: &NodeId) -> Option<&Check> {
         if self.settings.judgement.contains_key(&JudgementKey::Check(question.clone())) {
             return None;
@@ -204,7 +210,8 @@ impl Review {
         self.earlier_agreement(question)?.agreement.value.as_ref()?.option()
     }
 
-    /// Returns whether an answer has changed since the earlier check of `question`, and not all of them confirm it.
+    /// Returns whether an answer has changed since the earlier check of `question`, and not all of
+    /// them confirm it.
     pub fn contradicts_earlier_check(&self, question: &NodeId) -> bool {
         let Some((check, inputs)) = self.earlier_check(question).zip(self.inputs.as_ref()) else {
             return false;
@@ -213,7 +220,8 @@ impl Review {
             && given_answers(inputs, question).any(|(_, it)| it.option() != Some(&check.level))
     }
 
-    /// Returns whether a changed answer has ended the earlier agreement on `question`, and not all answers confirm its level.
+    /// Returns whether a changed answer has ended the earlier agreement on `question`, and not all
+    /// answers confirm its level.
     pub(crate) fn contradicts_earlier_agreement(&self, question: &NodeId) -> bool {
         let agreed = self
             .earlier
@@ -270,7 +278,8 @@ impl Claims {
     }
 }
 
-/// Returns the key that orders ratings: the number of the level, and the exact value, which may be above it.
+/// Returns the key that orders ratings: the number of the level, and the exact value, which may be
+/// above it.
 fn height<'a>(scale: &Scale, rating: &'a Rating) -> Option<(usize, Option<&'a Exact>)> {
     let Rating::Level { id, value, .. } = rating else { return None };
     Some((scale.level_number(id)?, value.as_ref()))

@@ -1,10 +1,14 @@
-//! The result of a finished review: the figures that were signed, beside those that today's rules give.
+//! The result of a finished review: the figures that were signed, beside those that today's rules
+//! give.
 //!
-//! Tier and fingerprint come from the `Finish`, the overall score from the [summary](super::summary), and all other figures from
-//! the [signed copy](crate::content::signed_copy). 0.3.0 stored no copy, so those figures of its reviews are calculated.
+//! Tier and fingerprint come from the `Finish`, the overall score from the
+//! [summary](super::summary), and all other figures from the
+//! [signed copy](crate::content::signed_copy). 0.3.0 stored no copy, so those figures of its
+//! reviews are calculated.
 //!
-//! **Invariant:** the result is always calculated too, and any difference is kept as a [`Recalculation`]. A device can't tell a
-//! changed rule from a false claim, so it reports both in the same way.
+//! **Invariant:** the result is always calculated too, and any difference is kept as a
+//! [`Recalculation`]. A device can't tell a changed rule from a false claim, so it reports both in
+//! the same way.
 
 use std::sync::Arc;
 
@@ -23,7 +27,8 @@ pub struct Recalculation {
     pub outcome: Arc<ReviewOutcome>,
     /// See [`ReviewContent::inputs_hash`].
     pub inputs_hash: String,
-    /// Whether the review has no signed copy, and the calculated figures that stand in for it aren't the signed ones.
+    /// Whether the review has no signed copy, and the calculated figures that stand in for it
+    /// aren't the signed ones.
     pub has_other_details: bool,
     signed: Arc<StoredResult>,
 }
@@ -77,7 +82,8 @@ impl Review {
 }
 
 impl ReviewContent {
-    /// Returns the result that this version calculates, if any of its figures differs from the signed one.
+    /// Returns the result that this version calculates, if any of its figures differs from the
+    /// signed one.
     pub fn differing_result(&self) -> Option<&ReviewOutcome> {
         let calculated = &self.recalculation.as_ref()?.outcome;
         (self.result.as_ref() != Some(calculated)).then_some(calculated)
@@ -90,7 +96,8 @@ impl ReviewContent {
         both.is_some_and(|(calculated, signed)| tier(calculated) != tier(signed))
     }
 
-    /// Returns whether `other` has the same inputs and figures. Equal fingerprints don't prove that, as signers state them.
+    /// Returns whether `other` has the same inputs and figures. Equal fingerprints don't prove
+    /// that, as signers state them.
     pub(super) fn has_same_result(&self, other: &Self, framework: &Framework) -> bool {
         let figures = |it: &Self| Some(StoredResult::new(framework, it.result.as_ref()?));
         self.fingerprint == other.fingerprint
@@ -102,7 +109,8 @@ impl ReviewContent {
         self.recalculation.as_ref().map_or(&self.inputs_hash, |it| &it.inputs_hash)
     }
 
-    /// Gives the result the texts of `framework`, which is its own in another language. No figure changes.
+    /// Gives the result the texts of `framework`, which is its own in another language. No figure
+    /// changes.
     pub fn translate_result(&mut self, framework: Arc<Framework>) {
         let Some(inputs) = self.inputs.clone() else { return };
         let mut shown = score_review(&framework, &inputs);

@@ -1,6 +1,7 @@
 //! Sign-off: what a signature under a review covers, and whether it is valid.
 //!
-//! **Invariant:** a signature covers stored data. Whether it is valid never depends on the rules of scoring.
+//! **Invariant:** a signature covers stored data. Whether it is valid never depends on the rules of
+//! scoring.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -19,7 +20,8 @@ use crate::control::op::{AuthoredOperation, SignedState};
 pub struct SignOff {
     /// Members who are asked.
     pub asked: BTreeMap<MemberId, AuthoredOperation>,
-    /// Last signature of each signer under each standing result, those of the result that is shown first.
+    /// Last signature of each signer under each standing result, those of the result that is shown
+    /// first.
     pub signatures: Vec<Signature>,
     /// Last signature of each signer in each earlier version. They don't count for the current one.
     pub earlier: Vec<Vec<Signature>>,
@@ -41,13 +43,16 @@ pub struct Signature {
     pub state: SignedState,
     /// Fingerprint of the signed result.
     pub fingerprint: String,
-    /// Device's signature of [`SignatureClaim::signed_bytes`], which can be verified from an exported file alone.
+    /// Device's signature of [`SignatureClaim::signed_bytes`], which can be verified from an
+    /// exported file alone.
     pub proof: Vec<u8>,
     /// Whether the signed heads match the history.
     pub status: SignatureStatus,
-    /// Whether the current result has other inputs or figures than the signed one, as after two concurrent finishes.
+    /// Whether the current result has other inputs or figures than the signed one, as after two
+    /// concurrent finishes.
     pub outdated: bool,
-    /// The signed state of the review, recomputed; `None` if it is the current state or can't be computed here.
+    /// The signed state of the review, recomputed; `None` if it is the current state or can't be
+    /// computed here.
     pub review: Option<Arc<Review>>,
 }
 
@@ -134,7 +139,8 @@ impl Signature {
     }
 }
 
-/// Returns the hash of a result's figures: tier, dimensions, measures, ladders and coverage, without texts.
+/// Returns the hash of a result's figures: tier, dimensions, measures, ladders and coverage,
+/// without texts.
 pub fn outcome_digest(outcome: &ReviewOutcome) -> [u8; 32] {
     let tier = |tier: Option<&muster_scoring::score::Tier>| tier.map(|it| it.id.to_string());
     let number = |it: Option<&muster_base::exact::Exact>| it.map(ToString::to_string);
@@ -195,8 +201,8 @@ impl SignatureClaim {
         }
     }
 
-    /// Returns the bytes that the signer's device signs. They contain everything needed to verify an exported
-    /// signature.
+    /// Returns the bytes that the signer's device signs. They contain everything needed to verify
+    /// an exported signature.
     pub fn signed_bytes(&self) -> Vec<u8> {
         let Self { workspace, review, inputs, result, pinned, tier, note } = self;
         let fields = ("muster sign-off v1", workspace, review, inputs, result, pinned, tier, note);

@@ -16,7 +16,8 @@ pub struct SnapshotDiff {
     pub people: Vec<String>,
     /// Titles of reviews that were not known before.
     pub reviews: Vec<String>,
-    /// New conflicts between two devices of one member. Only open reviews count, where they can still be resolved.
+    /// New conflicts between two devices of one member. Only open reviews count, where they can
+    /// still be resolved.
     pub conflicts: usize,
     /// Agreed answers, comments, settings and actions that are new.
     pub decisions: usize,

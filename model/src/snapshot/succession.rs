@@ -1,8 +1,9 @@
-//! Succession of reviews and assessments. Assessments with the same title and scope form a series if their frameworks are
-//! versions of one framework.
+//! Succession of reviews and assessments. Assessments with the same title and scope form a series
+//! if their frameworks are versions of one framework.
 //!
-//! Moving to another version creates a new assessment and leaves the earlier one as it is, with its reviews and its pack.
-//! In the next review, respondents are offered their previous answers, which count once they are confirmed.
+//! Moving to another version creates a new assessment and leaves the earlier one as it is, with its
+//! reviews and its pack. In the next review, respondents are offered their previous answers, which
+//! count once they are confirmed.
 
 use std::collections::BTreeSet;
 
@@ -58,8 +59,8 @@ impl Workspace {
         }
     }
 
-    /// Returns the due date of the review after `review`; `None` if `review` is still open or the next one exists
-    /// already.
+    /// Returns the due date of the review after `review`; `None` if `review` is still open or the
+    /// next one exists already.
     pub fn next_review(&self, review: &Review, today: Date) -> Option<NextReview> {
         let assessment = self.assessments.get(&review.assessment)?;
         let follows = |later: &Review| {
@@ -136,15 +137,16 @@ impl Workspace {
         self.reviews.values().map(AsRef::as_ref).filter(is_in_series).max_by_key(|it| it.ordinal)
     }
 
-    /// Returns the assessment that replaces `assessment`, if it was moved to another version of its framework.
+    /// Returns the assessment that replaces `assessment`, if it was moved to another version of its
+    /// framework.
     pub fn successor<'a>(&'a self, assessment: &'a Assessment) -> Option<&'a Assessment> {
         let latest = self.latest_in_series(assessment);
         (latest.id != assessment.id).then_some(latest)
     }
 
-    /// Returns the answer of `member` to `question` in the previous review, if it fits the current question. While
-    /// that review is secret, members get only their own. An imported review gives none: its levels were converted,
-    /// not chosen.
+    /// Returns the answer of `member` to `question` in the previous review, if it fits the current
+    /// question. While that review is secret, members get only their own. An imported review gives
+    /// none: its levels were converted, not chosen.
     pub fn previous_answer(
         &self,
         review: &Review,

@@ -1,7 +1,7 @@
 //! The summary of a finished review: all that later reviews show of it.
 //!
-//! It is written in the dossier just before the review is finished, so the signature covers it. It is the signer's claim, and stands
-//! in for the review while that is [unread](Review::is_unread).
+//! It is written in the dossier just before the review is finished, so the signature covers it. It
+//! is the signer's claim, and stands in for the review while that is [unread](Review::is_unread).
 
 use std::{collections::BTreeSet, iter};
 
@@ -21,13 +21,15 @@ use crate::content::{
 const MAX_BYTES: usize = 200_000;
 
 impl SignedSummary {
-    /// Summarises `review`; `None` if it has no result or the summary is too long. A review without one is always read.
+    /// Summarises `review`; `None` if it has no result or the summary is too long. A review without
+    /// one is always read.
     pub fn new(framework: &Framework, review: &Review) -> Option<Self> {
         let summary = Self { files: list_files(review), ..Self::without_files(framework, review)? };
         (to_json(&summary).len() <= MAX_BYTES).then_some(summary)
     }
 
-    /// Returns whether this is true of `review`. Files aren't compared, because few devices read all of them.
+    /// Returns whether this is true of `review`. Files aren't compared, because few devices read
+    /// all of them.
     pub fn describes(&self, framework: &Framework, review: &Review) -> bool {
         let Some(mut calculated) = Self::without_files(framework, review) else { return false };
         calculated.files.clone_from(&self.files);

@@ -1,11 +1,13 @@
-//! Holds the decrypted content of a workspace's envelopes, and builds the [`Workspace`](super::Workspace) snapshot from
-//! it.
+//! Holds the decrypted content of a workspace's envelopes, and builds the
+//! [`Workspace`](super::Workspace) snapshot from it.
 //!
-//! There are two kinds of content: *operations* of the control history, and *changes*, each of which is an edit of a
-//! lane or dossier with the data of its envelope. The control history decides who may write which document.
+//! There are two kinds of content: *operations* of the control history, and *changes*, each of
+//! which is an edit of a lane or dossier with the data of its envelope. The control history decides
+//! who may write which document.
 //!
-//! Envelopes may arrive in any order and repeatedly. Changes that can't be applied yet wait, and unauthorised ones are
-//! refused. If new operations alter write permissions, the affected lanes and dossiers are rebuilt.
+//! Envelopes may arrive in any order and repeatedly. Changes that can't be applied yet wait, and
+//! unauthorised ones are refused. If new operations alter write permissions, the affected lanes and
+//! dossiers are rebuilt.
 
 mod agreements;
 mod ancestors;
@@ -66,29 +68,30 @@ use crate::{
     document::{DocumentEdit, Dossier, EditError, Lane, SharedDocument},
 };
 
-/// Returns whether the holder of the key and the device signed a claim. The cryptography lives elsewhere.
+/// Returns whether the holder of the key and the device signed a claim. The cryptography lives
+/// elsewhere.
 pub type VerifyClaim = Arc<dyn Fn(&JoinClaim<'_>) -> bool + Send + Sync>;
 
 /// Returns whether this device can read the lane of a member in a review.
 pub type HasLaneKey<'a> = &'a (dyn Fn(ReviewId, MemberId) -> bool + Sync);
 
-/// Decrypted content of one workspace on this device, with caches for building its snapshots. Content may be added in
-/// any order.
+/// Decrypted content of one workspace on this device, with caches for building its snapshots.
+/// Content may be added in any order.
 pub struct WorkspaceViews {
     workspace: WorkspaceId,
     device: DeviceId,
     verify_claim: VerifyClaim,
     entries: Arc<BTreeMap<EnvelopeId, ControlEntry>>,
-    /// Cache for the signature checks of join claims, by operation: the public key that was used, and whether the proof
-    /// was valid.
+    /// Cache for the signature checks of join claims, by operation: the public key that was used,
+    /// and whether the proof was valid.
     ///
     /// The history is folded often, and signatures are slow to check.
     checked_proofs: BTreeMap<EnvelopeId, OnceLock<(InviteId, bool)>>,
     standpoint: Standpoint,
     /// Folded on first use.
     control: OnceLock<ControlState>,
-    /// The operation that [`Self::check_effect`] tried last, and the state with it. If that operation is added next,
-    /// the history needn't be folded again.
+    /// The operation that [`Self::check_effect`] tried last, and the state with it. If that
+    /// operation is added next, the history needn't be folded again.
     next_state: Option<(EnvelopeId, OnceLock<ControlState>)>,
     batch: Option<batch::OperationBatch>,
     /// Whether the lanes and dossiers were built with the current control history.
@@ -109,8 +112,8 @@ pub struct WorkspaceViews {
     checked_signatures: BTreeMap<EnvelopeId, CheckedSignature>,
 }
 
-/// A change of a lane or dossier, as an opened envelope carries it. The same edit may come in several envelopes; it counts
-/// if one of them does.
+/// A change of a lane or dossier, as an opened envelope carries it. The same edit may come in
+/// several envelopes; it counts if one of them does.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DocumentChange {
     /// For an edit that is in no envelope yet, an id of its own that is in no log.
@@ -151,7 +154,8 @@ impl DocumentChange {
         self.edit.as_ref().ok().map(|it| it.id)
     }
 
-    /// Returns whether it only reports the status of actions. In a dossier, every member may do that.
+    /// Returns whether it only reports the status of actions. In a dossier, every member may do
+    /// that.
     fn only_reports_status(&self) -> bool {
         self.edit.as_ref().is_ok_and(|it| Dossier::only_reports_status(it))
     }
@@ -216,7 +220,8 @@ impl WorkspaceViews {
         self.is_up_to_date = false;
     }
 
-    /// Returns how many operations were added. As long as there are no more, the folded history is the same.
+    /// Returns how many operations were added. As long as there are no more, the folded history is
+    /// the same.
     pub fn operation_count(&self) -> usize {
         self.entries.len()
     }
@@ -226,7 +231,8 @@ impl WorkspaceViews {
         self.entries.get(&id)
     }
 
-    /// Returns why `entry` would have no effect, if so. It isn't added. In a batch, [`Self::end_batch`] may tell instead.
+    /// Returns why `entry` would have no effect, if so. It isn't added. In a batch,
+    /// [`Self::end_batch`] may tell instead.
     pub fn check_effect(&mut self, entry: ControlEntry) -> Option<RejectReason> {
         let id = entry.id;
         if self.entries.contains_key(&id) || self.waiting_list(&entry.body.op).is_some() {
@@ -248,8 +254,8 @@ impl WorkspaceViews {
 
     /// Records the place of an envelope in its author's log.
     ///
-    /// Call this for every envelope, also one that can't be decrypted, and before adding its content. If the device is
-    /// removed, only the changes up to a certain point of its log count.
+    /// Call this for every envelope, also one that can't be decrypted, and before adding its
+    /// content. If the device is removed, only the changes up to a certain point of its log count.
     pub fn add_log_link(&mut self, link: LogLink) {
         if self.logs.add_link(link) && self.documents.authority.has_cutoffs(link.author) {
             self.is_up_to_date = false;
@@ -261,7 +267,8 @@ impl WorkspaceViews {
         self.logs.contains(author, seq, envelope)
     }
 
-    /// Makes a framework available to the assessments that name its hash. Adding it again has no effect.
+    /// Makes a framework available to the assessments that name its hash. Adding it again has no
+    /// effect.
     pub fn add_framework(&mut self, framework: impl Into<Arc<Framework>>) {
         let framework = framework.into();
         self.frameworks.entry(framework.hash()).or_insert(framework);
@@ -269,15 +276,16 @@ impl WorkspaceViews {
 
     /// Adds changes, in any order. Adding many in one call is much quicker than one by one.
     pub fn add_changes(&mut self, changes: Vec<DocumentChange>) {
-        // Folding is slow, so it is put off if the permissions known so far allow all of these changes.
+        // Folding is slow, so it is put off if the permissions known so far allow all of these
+        // changes.
         if !self.documents.permits(&changes) {
             self.process_pending();
         }
         self.documents.add_changes(changes);
     }
 
-    /// Takes out changes that were in no envelope, by the ids that they had instead. That is quick if their edits have
-    /// been added again in an envelope.
+    /// Takes out changes that were in no envelope, by the ids that they had instead. That is quick
+    /// if their edits have been added again in an envelope.
     pub fn remove_unsent_changes(&mut self, stream: StreamId, ids: &[EnvelopeId]) {
         self.documents.remove_changes(stream, ids);
     }
@@ -293,7 +301,8 @@ impl WorkspaceViews {
             let check = || (*claim.invite, (self.verify_claim)(claim));
             match self.checked_proofs.get(&id).map(|it| it.get_or_init(check)) {
                 Some((key, holds)) if key == claim.invite => *holds,
-                // The cached check used another key, because a different recovery code was valid then.
+                // The cached check used another key, because a different recovery code was valid
+                // then.
                 Some(_) | None => (self.verify_claim)(claim),
             }
         };
@@ -308,12 +317,14 @@ impl WorkspaceViews {
         &self.standpoint.applied
     }
 
-    /// Sets the part of the history that this device keeps to in a dispute. It counts from the next operation on.
+    /// Sets the part of the history that this device keeps to in a dispute. It counts from the next
+    /// operation on.
     pub fn set_applied_heads(&mut self, heads: BTreeSet<EnvelopeId>) {
         self.standpoint.applied = heads;
     }
 
-    /// Makes this device prefer the side of a dispute on which the recovery code with the public key `code` works.
+    /// Makes this device prefer the side of a dispute on which the recovery code with the public
+    /// key `code` works.
     pub fn side_with_code(&mut self, code: DeviceId) {
         self.standpoint.keys.push(code);
     }
@@ -328,8 +339,8 @@ impl WorkspaceViews {
         self.documents.lane(review, member)
     }
 
-    /// Returns whether this device's member may see the answers of `author` in `review`. A removed device keeps the
-    /// rights of its member's last role.
+    /// Returns whether this device's member may see the answers of `author` in `review`. A removed
+    /// device keeps the rights of its member's last role.
     pub fn may_read_lane(&self, review: &FoldedReview, author: MemberId) -> bool {
         let control = self.control();
         let me = control.member_id_of(&self.device);
@@ -352,8 +363,8 @@ impl WorkspaceViews {
         self.documents.heads(StreamId::lane(review, member))
     }
 
-    /// Returns whether `member` answered all questions with levels that `review` assigns to them, as far as this device
-    /// can read the lane.
+    /// Returns whether `member` answered all questions with levels that `review` assigns to them,
+    /// as far as this device can read the lane.
     ///
     /// A member without assignments has answered all once their lane contains anything.
     pub fn has_answered_all(&self, review: ReviewId, member: MemberId) -> bool {
@@ -372,8 +383,8 @@ impl WorkspaceViews {
         asked.iter().all(|it| framework.scale_of(it).is_none() || is_answered(&it.id))
     }
 
-    /// Returns the heads that a reveal of `review` must name, by member: the heads of the lane on this device, plus the
-    /// submitted heads, whose edits may not have arrived yet.
+    /// Returns the heads that a reveal of `review` must name, by member: the heads of the lane on
+    /// this device, plus the submitted heads, whose edits may not have arrived yet.
     pub fn heads_to_pin(&self, review: ReviewId) -> BTreeMap<MemberId, Vec<EditId>> {
         let Some(folded) = self.control().reviews.get(&review) else { return BTreeMap::new() };
         let heads = |member: MemberId| {
@@ -388,7 +399,8 @@ impl WorkspaceViews {
         people.into_iter().map(|it| (it, heads(it))).collect()
     }
 
-    /// Returns every answer ever given to `question` in the lanes that this device has, and every agreed answer.
+    /// Returns every answer ever given to `question` in the lanes that this device has, and every
+    /// agreed answer.
     ///
     /// With `only_member`, the answers of other members are left out.
     pub fn history(
@@ -435,13 +447,14 @@ impl WorkspaceViews {
         history
     }
 
-    /// Brings the lanes and dossiers up to date with the control history: applies changes that new operations allow, and
-    /// takes out those that they forbid.
+    /// Brings the lanes and dossiers up to date with the control history: applies changes that new
+    /// operations allow, and takes out those that they forbid.
     pub fn process_pending(&mut self) {
         if self.is_up_to_date && !self.has_pending_texts() {
             return;
         }
-        // Folds the history. The field is then read directly, so that `documents` can be borrowed mutably.
+        // Folds the history. The field is then read directly, so that `documents` can be borrowed
+        // mutably.
         self.control();
         let Some(control) = self.control.get() else { return };
         if !self.is_up_to_date {

@@ -24,8 +24,8 @@ impl Review {
         if self.is_secret() { self.secrecy } else { Secrecy::Open }
     }
 
-    /// Returns whether the answers, and all that is computed from them, must not be passed on: the review is secret,
-    /// and not [private](Self::is_private).
+    /// Returns whether the answers, and all that is computed from them, must not be passed on: the
+    /// review is secret, and not [private](Self::is_private).
     pub(crate) fn hides_answers(&self) -> bool {
         self.is_secret() && !self.is_private
     }
@@ -43,7 +43,8 @@ impl Workspace {
             && (!review.hides_answers() || self.visibility(review) != Visibility::OwnOnly)
     }
 
-    /// Returns whether this device's member may put the answers of `author` in `review` into a file or another review.
+    /// Returns whether this device's member may put the answers of `author` in `review` into a file
+    /// or another review.
     pub(crate) fn may_pass_on(&self, review: &Review, author: MemberId) -> bool {
         !review.hides_answers() || self.me == Some(author)
     }

@@ -1,9 +1,10 @@
 //! The snapshot without what its audience may not see.
 //!
-//! A respondent's snapshot never holds other people's answers to a secret review. A facilitator's does, and two audiences
-//! must not get them: the facilitator, until they have sent their own answers or decide to read early, and the readers of
-//! a file. [`Visible`] takes these answers out, with everything that was computed from them. A view that ignores secrecy
-//! therefore has nothing to disclose. It asks [`Workspace::reading`] only to explain what is missing.
+//! A respondent's snapshot never holds other people's answers to a secret review. A facilitator's
+//! does, and two audiences must not get them: the facilitator, until they have sent their own
+//! answers or decide to read early, and the readers of a file. [`Visible`] takes these answers out,
+//! with everything that was computed from them. A view that ignores secrecy therefore has nothing
+//! to disclose. It asks [`Workspace::reading`] only to explain what is missing.
 
 mod interviews;
 
@@ -30,7 +31,8 @@ pub use interviews::{for_respondent, has_private_text, is_from_interview, lacks_
 /// Reason why other people's answers are missing from a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Seal {
-    /// The user hasn't sent their own answers, which those of others could influence. [`Visible::read_early`] lifts it.
+    /// The user hasn't sent their own answers, which those of others could influence.
+    /// [`Visible::read_early`] lifts it.
     AnswerFirst,
     /// Only the reveal lifts it.
     UntilReveal,
@@ -45,7 +47,8 @@ pub enum Reading {
     Early,
 }
 
-/// A snapshot without what its audience may not see. It dereferences to that part; comparing and printing see no more.
+/// A snapshot without what its audience may not see. It dereferences to that part; comparing and
+/// printing see no more.
 #[derive(Clone)]
 pub struct Visible {
     shown: Arc<Workspace>,
@@ -55,8 +58,9 @@ pub struct Visible {
 impl Visible {
     /// Returns what this device's member may see.
     ///
-    /// A review with [`Seal::AnswerFirst`] has the result of the user's own answers. Other members' answers are empty
-    /// texts, so that progress can still be counted. Guests keep theirs, because the user records and corrects them.
+    /// A review with [`Seal::AnswerFirst`] has the result of the user's own answers. Other members'
+    /// answers are empty texts, so that progress can still be counted. Guests keep theirs, because
+    /// the user records and corrects them.
     pub fn for_user(snapshot: Arc<Workspace>) -> Self {
         let mut shown = Arc::clone(&snapshot);
         for review in snapshot.reviews.values().filter(|it| should_answer_first(&snapshot, it)) {
@@ -79,9 +83,9 @@ impl Visible {
         Self { shown, unredacted: snapshot }
     }
 
-    /// Returns what the readers of a file may see. A secret review has only the user's answers and no result, unless it
-    /// is [private](super::ReviewContent::is_private). The rest is dropped, so reading early doesn't bring it back.
-    /// No file has the notes of an interview.
+    /// Returns what the readers of a file may see. A secret review has only the user's answers and
+    /// no result, unless it is [private](super::ReviewContent::is_private). The rest is dropped, so
+    /// reading early doesn't bring it back. No file has the notes of an interview.
     pub fn for_others(workspace: Workspace) -> Self {
         let mut workspace = workspace.without_interview_notes();
         for review in workspace.reviews.values_mut().filter(|it| it.hides_answers()) {
@@ -166,7 +170,8 @@ fn should_answer_first(workspace: &Workspace, review: &Review) -> bool {
         && review.lanes.values().any(has_answers)
 }
 
-/// Returns `review` without anything that was computed from other people's answers. Its lanes are unchanged.
+/// Returns `review` without anything that was computed from other people's answers. Its lanes are
+/// unchanged.
 fn without_result(review: &Review, seal: Seal) -> Review {
     let mut own = review.lanes.clone();
     own.retain(|_, it| it.access == LaneAccess::Mine);
@@ -225,8 +230,8 @@ impl Workspace {
         }
     }
 
-    /// Returns whether the number of answers in `lane` is shown. A count gives away no answer, so every member who may
-    /// read the lane sees it, even before they have submitted.
+    /// Returns whether the number of answers in `lane` is shown. A count gives away no answer, so
+    /// every member who may read the lane sees it, even before they have submitted.
     pub fn shows_progress(&self, review: &Review, lane: &LaneView) -> bool {
         if self.me == Some(lane.member) {
             return !self.has_sealed_answers(review.id);
@@ -236,7 +241,8 @@ impl Workspace {
 }
 
 impl Review {
-    /// Returns the review as a source of text that all members will read, such as a suggested action.
+    /// Returns the review as a source of text that all members will read, such as a suggested
+    /// action.
     ///
     /// # Errors
     ///
@@ -245,19 +251,22 @@ impl Review {
         if self.hides_answers() { Err(Seal::UntilReveal) } else { Ok(self) }
     }
 
-    /// Returns the fingerprint that other devices may be told. A secret review has none, because a member could test
-    /// guesses of its answers or its tier against it. Nor has a result that lacks answers.
+    /// Returns the fingerprint that other devices may be told. A secret review has none, because a
+    /// member could test guesses of its answers or its tier against it. Nor has a result that lacks
+    /// answers.
     pub fn shared_fingerprint(&self) -> Option<&str> {
         let is_shared = !self.is_secret() && !self.is_partial() && !self.fingerprint.is_empty();
         is_shared.then_some(&self.fingerprint)
     }
 
-    /// Returns whether the result lacks answers that count, because they can't be decrypted or are withheld.
+    /// Returns whether the result lacks answers that count, because they can't be decrypted or are
+    /// withheld.
     pub fn is_partial(&self) -> bool {
         self.sealed || self.withheld.is_some()
     }
 
-    /// Returns the answers to `question` that count, with their free text. [`inputs`](super::ReviewContent::inputs) has only their levels.
+    /// Returns the answers to `question` that count, with their free text.
+    /// [`inputs`](super::ReviewContent::inputs) has only their levels.
     pub fn answers_with_free_text(&self, question: &NodeId) -> Vec<(MemberId, &Answer)> {
         self.scored_lanes()
             .filter_map(|it| Some((it.member, it.counted.get(question)?.now.answer.as_deref()?)))
@@ -271,7 +280,8 @@ impl Review {
 }
 
 impl LaneView {
-    /// Returns the files of all current, counted and conflicting answers. A file may come several times.
+    /// Returns the files of all current, counted and conflicting answers. A file may come several
+    /// times.
     pub fn files(&self) -> impl Iterator<Item = FileRef> {
         let states = self.answers.values().chain(self.counted.values());
         let versions = states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));

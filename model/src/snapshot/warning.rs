@@ -1,4 +1,5 @@
-//! Warnings about a workspace. They are data, with names and titles already looked up; the app words the sentences.
+//! Warnings about a workspace. They are data, with names and titles already looked up; the app
+//! words the sentences.
 
 mod envelope_flaw;
 
@@ -29,14 +30,16 @@ pub enum Warning {
     },
     /// Number of entries of the control history that wait for others that are not here yet.
     HistoryWaits(usize),
-    /// Changes of another member don't count, because they were written after that member lost the right to.
+    /// Changes of another member don't count, because they were written after that member lost the
+    /// right to.
     ChangesExpired {
         changes: usize,
         by: Option<String>,
         /// Title of the review or assessment.
         title: Option<String>,
     },
-    /// Expired changes count nevertheless, because a reveal or closing names them or valid changes build on them.
+    /// Expired changes count nevertheless, because a reveal or closing names them or valid changes
+    /// build on them.
     ExpiredChangesAccepted {
         changes: usize,
         by: Option<String>,
@@ -52,7 +55,8 @@ pub enum Warning {
         review: String,
         alarm: ReviewAlarm,
     },
-    /// A sign-off claims another result than the one that this device computes from the signed edits.
+    /// A sign-off claims another result than the one that this device computes from the signed
+    /// edits.
     SignatureBroken {
         by: Option<String>,
         /// Title of the review.
@@ -76,7 +80,8 @@ pub enum Warning {
     },
     /// The recovery code was made by a member who is no longer an owner.
     NoRecoveryCode,
-    /// This restored device lacks keys that the recovery code opens. They arrived after the code was entered.
+    /// This restored device lacks keys that the recovery code opens. They arrived after the code
+    /// was entered.
     NeedsRecoveryCode,
     /// Number of further warnings, which are left out of the list.
     More(usize),
@@ -159,7 +164,8 @@ pub enum ChangeRefusal {
     ForeignLane,
     /// An observer doesn't answer.
     Observer,
-    /// In a dossier, members other than facilitators and owners may only comment and report the status of actions.
+    /// In a dossier, members other than facilitators and owners may only comment and report the
+    /// status of actions.
     OnlyComments,
     /// The edit is invalid, or not for this kind of document.
     InvalidEdit(EditError),

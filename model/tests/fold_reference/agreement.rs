@@ -1,5 +1,5 @@
-//! Tests that `fold_history` and the reference implementation (`naive`) give the same results, and that the random
-//! histories cover all relevant situations.
+//! Tests that `fold_history` and the reference implementation (`naive`) give the same results, and
+//! that the random histories cover all relevant situations.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -37,7 +37,8 @@ const HISTORIES: [fn(u64) -> Vec<HistoryEntry>; 5] = [
     history::guest_history,
 ];
 
-/// Stands in for the signature check. A valid proof is `ok` for a ticket, and the id of the code for a recovery code.
+/// Stands in for the signature check. A valid proof is `ok` for a ticket, and the id of the code
+/// for a recovery code.
 fn is_proof_valid(_: EnvelopeId, claim: &JoinClaim<'_>) -> bool {
     claim.proof == b"ok" || claim.proof == claim.invite.as_bytes()
 }
@@ -133,7 +134,8 @@ fn a_device_sets_operations_aside_only_if_they_undo_an_ouster() {
     assert!(disputes > 10, "only {disputes}");
 }
 
-/// Returns the names of all operations, in the order of their numbers. Serde lists them when it meets an unknown one.
+/// Returns the names of all operations, in the order of their numbers. Serde lists them when it
+/// meets an unknown one.
 fn operation_names() -> Vec<String> {
     let message = serde_json::from_str::<ControlOp>("\"?\"").unwrap_err().to_string();
     let names: Vec<String> = message.split('`').skip(3).step_by(2).map(str::to_owned).collect();
@@ -270,7 +272,8 @@ fn every_situation_occurs_in_the_random_histories() {
     }
 }
 
-/// The result depends neither on the order in which operations arrive nor on operations that were missing for a time.
+/// The result depends neither on the order in which operations arrive nor on operations that were
+/// missing for a time.
 #[test]
 fn operations_that_arrive_late_change_nothing() {
     for seed in 0..SEEDS / 3 {

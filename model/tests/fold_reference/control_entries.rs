@@ -1,4 +1,5 @@
-//! Converts a random history into the control entries that the real fold reads. Keys and proofs are fakes.
+//! Converts a random history into the control entries that the real fold reads. Keys and proofs are
+//! fakes.
 
 use std::collections::BTreeMap;
 

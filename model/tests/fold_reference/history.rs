@@ -1,7 +1,8 @@
-//! Random histories of a workspace: twelve people, more devices, six concurrent branches that sometimes merge.
+//! Random histories of a workspace: twelve people, more devices, six concurrent branches that
+//! sometimes merge.
 //!
-//! People, devices, operations, keys and so on have small numbers here, so that a printed history can be read. The
-//! functions `device`, `person`, `ticket` … return their real ids.
+//! People, devices, operations, keys and so on have small numbers here, so that a printed history
+//! can be read. The functions `device`, `person`, `ticket` … return their real ids.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +14,8 @@ use muster_model::control::op::{DirectRoute, Role, Secrecy, SyncSwitch, WorkDeci
 
 /// The number of a device. A person has the number of their first device.
 pub(crate) type Device = u8;
-/// The place of an operation in the history. It also stands for the assessment or review that the operation created.
+/// The place of an operation in the history. It also stands for the assessment or review that the
+/// operation created.
 pub(crate) type OpIndex = usize;
 /// The number of an invitation.
 pub(crate) type TicketNumber = u8;
@@ -23,10 +25,12 @@ pub(crate) type KeyNumber = u8;
 pub(crate) type CodeNumber = u8;
 /// Devices, each with its last operations that count.
 pub(crate) type Cutoffs = Vec<(Device, Vec<OpIndex>)>;
-/// A subset of three concurrent edits of a lane, as a bit set: each of the lowest three bits stands for one edit.
+/// A subset of three concurrent edits of a lane, as a bit set: each of the lowest three bits stands
+/// for one edit.
 pub(crate) type HeadSet = u8;
 
-/// Number of devices. The first twelve belong to different people; the others may be admitted later.
+/// Number of devices. The first twelve belong to different people; the others may be admitted
+/// later.
 pub(crate) const DEVICES: Device = 18;
 /// Number of people who are members at the beginning.
 pub(crate) const PEOPLE: Device = 12;
@@ -71,7 +75,8 @@ pub(crate) enum Operation {
         recorder: Device,
     },
     Refuse(Device),
-    /// Gives a person another role. The cutoffs say which of their operations were written under the previous role.
+    /// Gives a person another role. The cutoffs say which of their operations were written under
+    /// the previous role.
     SetRole(Device, Role, Cutoffs),
     Remove(Device, Cutoffs),
     /// Revokes a device, of which these last operations count.
@@ -137,7 +142,8 @@ pub(crate) enum Operation {
     ChooseSide,
     /// An operation of a later version.
     Unknown,
-    /// Asks the people in the first list to sign a review, and withdraws the request from those in the second.
+    /// Asks the people in the first list to sign a review, and withdraws the request from those in
+    /// the second.
     AskToSign(OpIndex, Vec<Device>, Vec<Device>),
     /// Signs a finish of a review.
     Sign(OpIndex, OpIndex),
@@ -233,8 +239,8 @@ pub(crate) fn text(number: u8) -> EnvelopeId {
     EnvelopeId::from_bytes(id_bytes("text", usize::from(number)))
 }
 
-/// Returns the number of the fake key that a reveal publishes together with `heads`. The offset keeps it apart from
-/// other keys.
+/// Returns the number of the fake key that a reveal publishes together with `heads`. The offset
+/// keeps it apart from other keys.
 pub(crate) fn revealed_key(heads: HeadSet) -> KeyNumber {
     100 + heads
 }
@@ -304,8 +310,8 @@ fn begin_history(seed: u64, random: &mut RandomNumbers) -> Vec<HistoryEntry> {
 
 /// Returns a history that is mostly about submissions.
 ///
-/// Person 1 submits on two devices and person 3 on one, while others reveal and close the review. At the end, one
-/// device of person 1 may be revoked.
+/// Person 1 submits on two devices and person 3 on one, while others reveal and close the review.
+/// At the end, one device of person 1 may be revoked.
 pub(crate) fn submission_history(seed: u64) -> Vec<HistoryEntry> {
     /// The second device of person 1.
     const SECOND: Device = PEOPLE;
@@ -379,8 +385,9 @@ pub(crate) fn submission_history(seed: u64) -> Vec<HistoryEntry> {
     entries
 }
 
-/// Returns a history that is mostly about recovery codes and further devices. Owners replace the code and remove each
-/// other, while new devices present a code or come with a ticket, and others approve them.
+/// Returns a history that is mostly about recovery codes and further devices. Owners replace the
+/// code and remove each other, while new devices present a code or come with a ticket, and others
+/// approve them.
 pub(crate) fn recovery_history(seed: u64) -> Vec<HistoryEntry> {
     let mut random = RandomNumbers::new(seed.rotate_left(32) ^ 1);
     let mut entries = begin_history(seed, &mut random);
@@ -421,8 +428,8 @@ pub(crate) fn recovery_history(seed: u64) -> Vec<HistoryEntry> {
     entries
 }
 
-/// Returns a history that is mostly about revocations. Three owners take rights from each other and from a facilitator,
-/// change the key, and decide on the work that was done meanwhile.
+/// Returns a history that is mostly about revocations. Three owners take rights from each other and
+/// from a facilitator, change the key, and decide on the work that was done meanwhile.
 pub(crate) fn revocation_history(seed: u64) -> Vec<HistoryEntry> {
     /// Three owners, a facilitator, and a device that may be admitted.
     const ACTORS: [Device; 5] = [0, 2, 4, 1, PEOPLE];
@@ -469,7 +476,8 @@ pub(crate) fn revocation_history(seed: u64) -> Vec<HistoryEntry> {
     entries
 }
 
-/// Returns a history that is mostly about a guest, whom the facilitator 1 adds, and about erasing free text.
+/// Returns a history that is mostly about a guest, whom the facilitator 1 adds, and about erasing
+/// free text.
 pub(crate) fn guest_history(seed: u64) -> Vec<HistoryEntry> {
     const GUEST: Device = PEOPLE;
     let mut random = RandomNumbers::new(seed.rotate_left(8) ^ 3);

@@ -1,9 +1,10 @@
-//! Compares two implementations of the rules by which a workspace computes its members, invitations and reviews from
-//! the signed operations of its devices.
+//! Compares two implementations of the rules by which a workspace computes its members, invitations
+//! and reviews from the signed operations of its devices.
 //!
-//! One is `muster_model::control::fold_history`, the other one is written for this test, as simply as possible
-//! (`naive`). Both read the same random histories of twelve people (`history`); `MUSTER_CASES` sets how many. If the
-//! results differ, the history is printed with `ChooseSide` in place of the operations that don't matter.
+//! One is `muster_model::control::fold_history`, the other one is written for this test, as simply
+//! as possible (`naive`). Both read the same random histories of twelve people (`history`);
+//! `MUSTER_CASES` sets how many. If the results differ, the history is printed with `ChooseSide` in
+//! place of the operations that don't matter.
 
 #[cfg(test)]
 mod agreement;

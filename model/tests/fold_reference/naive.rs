@@ -1,12 +1,13 @@
-//! The rules of the control history, implemented a second time as simply as possible. It shares no code with the fold
-//! and computes everything again at every step.
+//! The rules of the control history, implemented a second time as simply as possible. It shares no
+//! code with the fold and computes everything again at every step.
 //!
-//! A revocation is an operation that takes rights away: another role, a removal, a revoked device. It also affects
-//! concurrent operations, which may have been read before it. So each reading of the history assumes that certain
-//! revocations apply. Those that had effect are assumed in the next reading, until both are equal.
+//! A revocation is an operation that takes rights away: another role, a removal, a revoked device.
+//! It also affects concurrent operations, which may have been read before it. So each reading of
+//! the history assumes that certain revocations apply. Those that had effect are assumed in the
+//! next reading, until both are equal.
 //!
-//! People are identified by the number of their first device, and assessments and reviews by the index of the operation
-//! that created them. A rule returns `None` if its operation has no effect.
+//! People are identified by the number of their first device, and assessments and reviews by the
+//! index of the operation that created them. A rule returns `None` if its operation has no effect.
 
 mod authors;
 mod corrections;
@@ -32,8 +33,8 @@ type PersonIndex = usize;
 
 /// Seniority of the author of a revocation; the lowest is the most senior.
 ///
-/// The parts are: `false` if the device presented a recovery code, the seniority of the person, and the place of the
-/// device in the order of admission.
+/// The parts are: `false` if the device presented a recovery code, the seniority of the person, and
+/// the place of the device in the order of admission.
 type Rank = (bool, PersonIndex, usize);
 
 /// Author of an operation, with the role that counts for it.
@@ -101,7 +102,8 @@ pub(crate) struct Person {
     pub(crate) removed: Option<(OpIndex, Device)>,
     pub(crate) is_guest: bool,
     pub(crate) first_role: Role,
-    /// Later roles, each with its operation and the last operations that were written under the previous role.
+    /// Later roles, each with its operation and the last operations that were written under the
+    /// previous role.
     pub(crate) later_roles: Vec<(OpIndex, Role, Cutoffs)>,
 }
 
@@ -315,7 +317,8 @@ fn settle_revocations<'a>(
             readings_left -= 1;
             assumed.revocations = reading.effective_revocations;
         } else {
-            // The readings cycle without settling. From here on revocations are only dropped, so that the loop ends.
+            // The readings cycle without settling. From here on revocations are only dropped, so
+            // that the loop ends.
             let count = assumed.revocations.len();
             assumed.revocations.retain(|it, _| reading.effective_revocations.contains_key(it));
             if assumed.revocations.len() == count {
@@ -380,8 +383,8 @@ impl<'a> ReferenceFold<'a> {
         reading
     }
 
-    /// Returns the operation to be read next: parents and exemptions come first, then the most senior member, then
-    /// the smallest id.
+    /// Returns the operation to be read next: parents and exemptions come first, then the most
+    /// senior member, then the smallest id.
     fn next(&self, unread: &BTreeSet<OpIndex>) -> Option<OpIndex> {
         let ready = unread.iter().copied().filter(|index| {
             let parents = self.entries[*index].parents.iter().copied();

@@ -1,4 +1,5 @@
-//! The results that both implementations must agree on, in one form: every id is replaced by its number, see `history`.
+//! The results that both implementations must agree on, in one form: every id is replaced by its
+//! number, see `history`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,14 +20,15 @@ use crate::{
 
 /// Result of a history.
 ///
-/// A rename sets a name such as “name 2”, which is listed here as “2”. Names that were never changed are `None` or left
-/// out.
+/// A rename sets a name such as “name 2”, which is listed here as “2”. Names that were never
+/// changed are `None` or left out.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Summary {
     workspace_name: Option<String>,
     /// The most senior first.
     people: Vec<PersonSummary>,
-    /// Removed devices. For each operation that removed one: the device's last operations that still count.
+    /// Removed devices. For each operation that removed one: the device's last operations that
+    /// still count.
     former_devices: BTreeMap<Device, Vec<Vec<OpIndex>>>,
     /// Devices that wait for a decision, with their tickets.
     waiting: BTreeMap<Device, TicketNumber>,
@@ -72,7 +74,8 @@ struct ReviewSummary {
     name: Option<String>,
     due: u8,
     is_closed: bool,
-    /// The standing finishes, the one that is shown first, each with the number of corrections before it.
+    /// The standing finishes, the one that is shown first, each with the number of corrections
+    /// before it.
     finishes: Vec<(OpIndex, usize)>,
     revealed: Option<OpIndex>,
     removed_by: Option<OpIndex>,

@@ -1,6 +1,8 @@
-//! The one cipher that seals what is stored and sent: XChaCha20-Poly1305, by the `RustCrypto` project.
+//! The one cipher that seals what is stored and sent: XChaCha20-Poly1305, by the `RustCrypto`
+//! project.
 //!
-//! It is a package of its own so that development builds can optimise it. Without optimisation the cipher is slow.
+//! It is a package of its own so that development builds can optimise it. Without optimisation the
+//! cipher is slow.
 //!
 //! Sources: RFC 8439, section 2.8, and for the longer nonce
 //! <https://datatracker.ietf.org/doc/html/draft-irtf-cfrg-xchacha-03>.

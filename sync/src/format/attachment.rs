@@ -1,4 +1,5 @@
-//! Attached files in their sealed form: encrypted in pieces, and identified by the hash of their ciphertext.
+//! Attached files in their sealed form: encrypted in pieces, and identified by the hash of their
+//! ciphertext.
 
 mod piece_hashes;
 mod seal;

@@ -1,21 +1,23 @@
 //! Bundles and request files, which carry envelopes between devices without a network.
 //!
-//! A *bundle* brings what the receiver lacks, with a receipt for what its writer has; a *request file* asks
-//! to join, and a bundle answers it.
+//! A *bundle* brings what the receiver lacks, with a receipt for what its writer has; a *request
+//! file* asks to join, and a bundle answers it.
 //!
 //! ```text
 //! bundle = "MUSTERBUNDLE" | ver:1 | cover | notice | age( ver:1 | cover | records | files | receipt )     the parts in postcard
 //! notice = age( records )                                              nothing if no device was removed
 //! ```
 //!
-//! Outsiders can read the cover: the workspace, the time, and how the rest is locked. `age(…)` is a file in the age
-//! encryption format. The main part is encrypted under a passphrase, or for members: to their devices, to a recipient
-//! derived from the control key, or to both. Later members get that key too. Removed devices can't
-//! open it. The notice is encrypted to them, and holds the signed operations that removed them. Records are in their
-//! stored format, and imported ones are verified like those from a peer, so a bundle may be carried by outsiders.
+//! Outsiders can read the cover: the workspace, the time, and how the rest is locked. `age(…)` is a
+//! file in the age encryption format. The main part is encrypted under a passphrase, or for
+//! members: to their devices, to a recipient derived from the control key, or to both. Later
+//! members get that key too. Removed devices can't open it. The notice is encrypted to them, and
+//! holds the signed operations that removed them. Records are in their stored format, and imported
+//! ones are verified like those from a peer, so a bundle may be carried by outsiders.
 //!
-//! **Invariant:** no claim of a file is trusted: the cover is repeated inside the encrypted part and compared, the
-//! replica verifies every record, and sizes are limited before content is held in memory.
+//! **Invariant:** no claim of a file is trusted: the cover is repeated inside the encrypted part
+//! and compared, the replica verifies every record, and sizes are limited before content is held in
+//! memory.
 
 mod request;
 
@@ -49,7 +51,8 @@ use crate::format::{
 pub(crate) const MAGIC: &[u8; 12] = b"MUSTERBUNDLE";
 /// Version of bundles and request files. It is one ahead of the format.
 pub const VERSION: u8 = FORMAT + 1;
-/// Largest content, in bytes: four thousand of the largest envelopes, or some millions of ordinary ones.
+/// Largest content, in bytes: four thousand of the largest envelopes, or some millions of ordinary
+/// ones.
 pub const MAX_CONTENT: u64 = 1 << 30;
 /// Maximum size of a bundle in bytes: the largest content and the overhead of its encryption.
 pub const MAX_BUNDLE: u64 = MAX_CONTENT + (64 << 20);
@@ -57,8 +60,8 @@ pub const MAX_BUNDLE: u64 = MAX_CONTENT + (64 << 20);
 const MAX_NOTICE: u64 = 1 << 20;
 /// Highest work factor of scrypt in a file that is opened: 2^20 rounds take some seconds and 1 GiB.
 const MAX_WORK_FACTOR: u8 = 20;
-/// Work factor of scrypt in files that are written: each guess of the passphrase costs an attacker 2^17 rounds, which take
-/// some tenths of a second and 128 MiB.
+/// Work factor of scrypt in files that are written: each guess of the passphrase costs an attacker
+/// 2^17 rounds, which take some tenths of a second and 128 MiB.
 const WORK_FACTOR: u8 = 17;
 
 /// Reason why a bundle can't be opened. Nothing was imported from it.
@@ -88,7 +91,8 @@ pub enum BundleError {
 /// Protection of a bundle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LockKind {
-    /// Encrypted for members: for the devices known when the bundle was made, or for all that have the control key.
+    /// Encrypted for members: for the devices known when the bundle was made, or for all that have
+    /// the control key.
     Members,
     /// Encrypted with a passphrase.
     Passphrase,
@@ -197,8 +201,8 @@ pub struct BundleContent<'a> {
 }
 
 impl BundleCover {
-    /// Checks by its first 13 bytes whether a file is a bundle that this version reads, so that other files aren’t read
-    /// completely.
+    /// Checks by its first 13 bytes whether a file is a bundle that this version reads, so that
+    /// other files aren’t read completely.
     pub fn check_start(first: &[u8]) -> Result<(), BundleError> {
         strip_header(first, MAGIC).map(drop)
     }
@@ -248,7 +252,8 @@ pub fn pack_bundle(
     Ok(out)
 }
 
-/// Encrypts the records of removals to the removed devices. Returns no bytes if no device was removed.
+/// Encrypts the records of removals to the removed devices. Returns no bytes if no device was
+/// removed.
 pub(crate) fn pack_removal_notice(
     removed: Vec<&str>,
     records: &[Vec<u8>],
@@ -277,7 +282,8 @@ fn not_sealed(err: impl fmt::Display) -> BundleError {
     BundleError::NotSealed(err.to_string())
 }
 
-/// Returns the records of removals in a bundle, not verified. There are none for a device that was never removed.
+/// Returns the records of removals in a bundle, not verified. There are none for a device that was
+/// never removed.
 pub(crate) fn open_removal_notice(bytes: &[u8], identity: &Identity) -> Vec<Vec<u8>> {
     let opened = BundleCover::parse_cover(bytes).ok().and_then(|(_cover, locked)| {
         let (notice, _) = postcard::take_from_bytes::<&[u8]>(locked).ok()?;
@@ -315,8 +321,8 @@ fn encryptor_for(lock: &BundleLock<'_>) -> Result<age::Encryptor, BundleError> {
 /// # Errors
 ///
 /// - those of [`BundleCover::parse_cover`], and [`BundleError::OtherWorkspace`]
-/// - [`BundleError::NotForUs`], [`BundleError::NeedsPassphrase`] or [`BundleError::WrongPassphrase`] if other `keys`
-///   might open it
+/// - [`BundleError::NotForUs`], [`BundleError::NeedsPassphrase`] or
+///   [`BundleError::WrongPassphrase`] if other `keys` might open it
 /// - [`BundleError::TooLarge`] if the content exceeds [`MAX_CONTENT`]
 /// - [`BundleError::Damaged`] if it is cut off or altered, or its receipt is invalid
 pub fn open_bundle(

@@ -1,7 +1,8 @@
-//! Randomness, key wrapping, signature checks and pack parsing, behind a trait so that simulations can replace them.
+//! Randomness, key wrapping, signature checks and pack parsing, behind a trait so that simulations
+//! can replace them.
 //!
-//! **Invariant:** the program uses only [`SystemCrypto`]. A simulation has seeded randomness, and caches results that
-//! many devices need.
+//! **Invariant:** the program uses only [`SystemCrypto`]. A simulation has seeded randomness, and
+//! caches results that many devices need.
 
 use std::{fmt, sync::Arc};
 
@@ -16,7 +17,8 @@ use crate::format::{
     randomness::{self, RandomnessError},
 };
 
-/// Provides randomness and expensive operations. Most are cryptographic; reading a framework pack is merely slow.
+/// Provides randomness and expensive operations. Most are cryptographic; reading a framework pack
+/// is merely slow.
 pub trait CryptoProvider: fmt::Debug + Send + Sync {
     /// Fills `bytes` with random numbers that are fit for keys.
     fn fill_random(&self, bytes: &mut [u8]) -> Result<(), RandomnessError> {

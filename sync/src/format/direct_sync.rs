@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 use super::relay::{Relay, RelayUrl};
 use crate::format::address::NetworkMode;
 
-/// The way in which members' devices connect to each other. A relay comes in addition to the local network.
+/// The way in which members' devices connect to each other. A relay comes in addition to the local
+/// network.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DirectSync {
     Off,
@@ -34,13 +35,14 @@ pub enum Consent {
 
 /// The team's latest change from one relay to another.
 ///
-/// Offline devices and open invitations know only the old relay, so it stays in use for [`Self::DAYS`], or until an
-/// owner ends the move.
+/// Offline devices and open invitations know only the old relay, so it stays in use for
+/// [`Self::DAYS`], or until an owner ends the move.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RelayMove {
     /// Time of the change, as claimed by the owner.
     pub at: Timestamp,
-    /// The relays that were left: several if an earlier move was still under way, and none once an owner has ended it.
+    /// The relays that were left: several if an earlier move was still under way, and none once an
+    /// owner has ended it.
     pub from: Vec<DirectSync>,
     /// The invitations that were made before the change.
     pub earlier_invites: BTreeSet<InviteId>,

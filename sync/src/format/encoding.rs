@@ -10,7 +10,8 @@ pub(crate) fn decode_exact<'de, T: Deserialize<'de>>(bytes: &'de [u8]) -> Option
     }
 }
 
-/// Serde functions for lists of byte strings. Each is written as a whole, which is faster than byte by byte.
+/// Serde functions for lists of byte strings. Each is written as a whole, which is faster than byte
+/// by byte.
 pub(crate) mod byte_strings {
     use serde::{Deserialize as _, Deserializer, Serializer};
     use serde_bytes::{ByteBuf, Bytes};

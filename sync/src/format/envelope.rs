@@ -1,9 +1,9 @@
-//! Envelopes, the only unit that is stored, exchanged and carried. Each is encrypted with a content key and signed by a
-//! device.
+//! Envelopes, the only unit that is stored, exchanged and carried. Each is encrypted with a content
+//! key and signed by a device.
 //!
-//! Stages of trust are types: a [`SealedEnvelope`] only has the format of an envelope; a [`VerifiedEnvelope`] was
-//! signed by its author for this workspace; the result of [`VerifiedEnvelope::open_payload`] was encrypted by a holder
-//! of the key.
+//! Stages of trust are types: a [`SealedEnvelope`] only has the format of an envelope; a
+//! [`VerifiedEnvelope`] was signed by its author for this workspace; the result of
+//! [`VerifiedEnvelope::open_payload`] was encrypted by a holder of the key.
 //!
 //! ```text
 //! head   = ver:1 | author:32 | seq:4 | prev:32 | stream:16 | kind:1 | key:32 | nonce:24
@@ -15,8 +15,9 @@
 //! bare   = len:4 | check:8 | head | digest:32 | sig:64  an envelope whose content was erased
 //! ```
 //!
-//! Numbers are big-endian. The *genesis* is the first envelope of a workspace; its id is the workspace's id. A bare
-//! record has the same id and signature as the complete one, so the chain of its author's envelopes stays verifiable.
+//! Numbers are big-endian. The *genesis* is the first envelope of a workspace; its id is the
+//! workspace's id. A bare record has the same id and signature as the complete one, so the chain of
+//! its author's envelopes stays verifiable.
 //!
 //! The payloads of lanes, dossiers and packs are compressed before they are padded.
 //!
@@ -104,7 +105,8 @@ impl EnvelopeKind {
         matches!(self, Self::Control | Self::Keys)
     }
 
-    /// Returns whether an envelope of this kind can lose its content. So no order can delete a level.
+    /// Returns whether an envelope of this kind can lose its content. So no order can delete a
+    /// level.
     pub const fn may_be_bare(self) -> bool {
         matches!(self, Self::FreeText)
     }
@@ -207,8 +209,8 @@ impl fmt::Debug for SealedEnvelope {
 
 /// An envelope that its author signed for the workspace.
 ///
-/// Only [`SealedEnvelope::verify`], [`seal_envelope`] and [`LogRecord::verify`](crate::store::LogRecord::verify)
-/// make one.
+/// Only [`SealedEnvelope::verify`], [`seal_envelope`] and
+/// [`LogRecord::verify`](crate::store::LogRecord::verify) make one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VerifiedEnvelope {
     sealed: SealedEnvelope,
@@ -313,7 +315,8 @@ pub struct HeaderFields {
     pub nonce: [u8; 24],
 }
 
-/// Seals and signs `payload` for `workspace`; with `None`, the envelope is the genesis of a new workspace.
+/// Seals and signs `payload` for `workspace`; with `None`, the envelope is the genesis of a new
+/// workspace.
 pub fn seal_envelope(
     signer: &Signer,
     workspace: Option<WorkspaceId>,
@@ -351,7 +354,8 @@ pub(crate) fn is_control_record(record: &[u8]) -> bool {
     SealedEnvelope::parse(record).is_ok_and(|it| it.header().kind.is_control())
 }
 
-/// Returns the id of an envelope in `workspace`; without one, that of the first envelope of a workspace.
+/// Returns the id of an envelope in `workspace`; without one, that of the first envelope of a
+/// workspace.
 fn envelope_id(workspace: Option<WorkspaceId>, parts: &RecordParts<'_>) -> EnvelopeId {
     let workspace = workspace.unwrap_or(WorkspaceId::from_bytes([0; 32]));
     let mut hasher = blake3::Hasher::new_derive_key("muster envelope v1");

@@ -1,4 +1,5 @@
-//! Reads what Muster 0.3.0 wrote. Envelopes have the same layout today, but its receipts and local values state no format.
+//! Reads what Muster 0.3.0 wrote. Envelopes have the same layout today, but its receipts and local
+//! values state no format.
 
 use serde::de::DeserializeOwned;
 
@@ -9,7 +10,8 @@ pub(crate) fn implied_format() -> u8 {
     3
 }
 
-/// Decodes the content of a bundle. It ends with an optional receipt, which lacks its format and an empty list of counts.
+/// Decodes the content of a bundle. It ends with an optional receipt, which lacks its format and an
+/// empty list of counts.
 pub(super) fn decode_bundle<T: DeserializeOwned>(content: &[u8]) -> Option<T> {
     decode_exact(content).or_else(|| decode_exact(&[content, &[implied_format(), 0]].concat()))
 }

@@ -1,14 +1,14 @@
 //! Index of a replica's envelopes, with digests by which two replicas find their differences.
 //!
-//! A *group* holds the envelopes of one device. It is named by the first eight bytes of the device's key, so two
-//! devices may, rarely, share a group. A group is divided into *buckets* of 64 consecutive sequence numbers. If a
-//! device's log has forked, a sequence number has several ids. Each bucket and each group has a digest, and the *root*
-//! digest covers all groups.
+//! A *group* holds the envelopes of one device. It is named by the first eight bytes of the
+//! device's key, so two devices may, rarely, share a group. A group is divided into *buckets* of 64
+//! consecutive sequence numbers. If a device's log has forked, a sequence number has several ids.
+//! Each bucket and each group has a digest, and the *root* digest covers all groups.
 //!
-//! The envelopes of erased free text lose their payloads. An envelope may arrive without its payload
-//! before this device knows of such an erasure. It is then indexed as a *placeholder*, under its id with all bits
-//! inverted. So the real id still counts as missing and is requested from peers, while replicas can compare and
-//! exchange placeholders like other envelopes.
+//! The envelopes of erased free text lose their payloads. An envelope may arrive without its
+//! payload before this device knows of such an erasure. It is then indexed as a *placeholder*,
+//! under its id with all bits inverted. So the real id still counts as missing and is requested
+//! from peers, while replicas can compare and exchange placeholders like other envelopes.
 //!
 //! **Invariant:** equal sets have equal digests, in whatever order they were built.
 
@@ -128,14 +128,15 @@ impl EnvelopeIndex {
             bucket.ids.remove(&(entry.seq, placeholder));
         }
         if u32::try_from(bucket.ids.len()) == Ok(BUCKET_SIZE) {
-            // A tree that is built from a complete list takes a third less memory than one that grew.
+            // A tree that is built from a complete list takes a third less memory than one that
+            // grew.
             bucket.ids = std::mem::take(&mut bucket.ids).into_iter().collect();
         }
         true
     }
 
-    /// Adds a placeholder for an envelope without its payload; `false` if the envelope or its placeholder is here
-    /// already.
+    /// Adds a placeholder for an envelope without its payload; `false` if the envelope or its
+    /// placeholder is here already.
     pub fn insert_placeholder(&mut self, entry: IndexEntry) -> bool {
         let placeholder = placeholder_id(&entry.id);
         if self.contains(&entry.id) || !self.placeholders.insert(placeholder) {
@@ -145,8 +146,8 @@ impl EnvelopeIndex {
         true
     }
 
-    /// Returns the bucket of an entry that is about to change. Clears the cached digests of the bucket, its group and
-    /// the root.
+    /// Returns the bucket of an entry that is about to change. Clears the cached digests of the
+    /// bucket, its group and the root.
     fn reset_digests(&mut self, entry: &IndexEntry) -> &mut IndexBucket {
         self.root = OnceLock::new();
         let group = self.groups.entry(DevicePrefix::of_device(&entry.author)).or_default();
@@ -156,14 +157,14 @@ impl EnvelopeIndex {
         bucket
     }
 
-    /// Returns whether the envelope is here and isn't a placeholder: it has its payload, or that was erased on
-    /// purpose.
+    /// Returns whether the envelope is here and isn't a placeholder: it has its payload, or that
+    /// was erased on purpose.
     pub fn contains(&self, id: &EnvelopeId) -> bool {
         self.complete.contains(id)
     }
 
-    /// Returns whether an `id` that a peer offers needn't be requested: this index has the same id, or `id` is the
-    /// placeholder of an envelope that is complete here.
+    /// Returns whether an `id` that a peer offers needn't be requested: this index has the same id,
+    /// or `id` is the placeholder of an envelope that is complete here.
     pub fn knows(&self, id: &EnvelopeId) -> bool {
         self.contains(id) || self.placeholders.contains(id) || self.contains(&placeholder_id(id))
     }
@@ -217,7 +218,8 @@ impl EnvelopeIndex {
         buckets.map(|(n, it)| (*n, Digest(truncate_bytes(it.digest()))))
     }
 
-    /// Returns the ids in a bucket, ordered by sequence number, each with whether it belongs to the control history.
+    /// Returns the ids in a bucket, ordered by sequence number, each with whether it belongs to the
+    /// control history.
     pub fn ids_in(
         &self,
         prefix: DevicePrefix,

@@ -22,8 +22,8 @@ use super::{
     ticket::{self, ProofPurpose, Ticket},
 };
 
-/// Placeholder for the name in a request that gives none, such as a preview or a request for a member's further device.
-/// It is refused as the name of a new member.
+/// Placeholder for the name in a request that gives none, such as a preview or a request for a
+/// member's further device. It is refused as the name of a new member.
 const NO_NAME: &str = "?";
 
 /// Request of a device that has a ticket or the recovery code.
@@ -45,7 +45,8 @@ pub struct JoinRequest {
 }
 
 impl JoinRequest {
-    /// Requests admission with `ticket` as `name`, with the device of `card`, for which `signer` signs.
+    /// Requests admission with `ticket` as `name`, with the device of `card`, for which `signer`
+    /// signs.
     pub fn to_join(ticket: &Ticket, card: DeviceCard, name: &str, signer: &Signer) -> Self {
         let name = if name.trim().is_empty() { NO_NAME } else { name.trim() }.to_owned();
         let proof = ticket.prove_possession(&card, signer, ProofPurpose::Join(&name));
@@ -69,7 +70,8 @@ impl JoinRequest {
 
     /// Asks the device with the network key `host` which workspace the recovery code restores.
     ///
-    /// The id of the workspace isn't known yet, so `host` takes its place. No other device accepts the request.
+    /// The id of the workspace isn't known yet, so `host` takes its place. No other device accepts
+    /// the request.
     pub fn for_restore_preview(host: [u8; 32], code: &RecoverySecret, identity: &Identity) -> Self {
         let workspace = WorkspaceId::from_bytes(host);
         let card = identity.device_card(NO_NAME);

@@ -1,12 +1,13 @@
-//! Keys that encrypt the payloads of envelopes. To distribute a key, it is *wrapped*: encrypted with age, once for each
-//! device.
+//! Keys that encrypt the payloads of envelopes. To distribute a key, it is *wrapped*: encrypted
+//! with age, once for each device.
 //!
 //! **Invariant:** no key is ever printed; every type that holds a key wipes it when dropped.
 //!
 //! Sources:
 //!
 //! - age, version 1: <https://c2sp.org/age>
-//! - Bech32, in which age writes its keys: BIP 173, <https://github.com/bitcoin/bips/blob/master/bip-0173.mediawiki>
+//! - Bech32, in which age writes its keys: BIP 173,
+//!   <https://github.com/bitcoin/bips/blob/master/bip-0173.mediawiki>
 //! - HKDF: RFC 5869, section 2, <https://www.rfc-editor.org/rfc/rfc5869>
 
 pub mod identity;
@@ -113,7 +114,8 @@ pub struct SharedKeys {
 }
 
 impl SharedKeys {
-    /// Derives the control key. An operation that `maker` seals with it thus proves that they have `group`.
+    /// Derives the control key. An operation that `maker` seals with it thus proves that they have
+    /// `group`.
     pub fn derive(group: ContentKey, maker: DeviceId) -> Self {
         Self {
             control: ContentKey(*derive_key(&group.0, maker.as_bytes(), "muster control key v1")),
@@ -121,7 +123,8 @@ impl SharedKeys {
         }
     }
 
-    /// Returns the operation by which a member with `role` names them. Only facilitators and owners name the group key.
+    /// Returns the operation by which a member with `role` names them. Only facilitators and owners
+    /// name the group key.
     pub fn to_op(&self, role: Role, rights: RightsDigest) -> ControlOp {
         let group = (role >= Role::Facilitator).then(|| GroupKey {
             id: self.group.id(),
@@ -133,14 +136,15 @@ impl SharedKeys {
 
 /// Returns the key of the keys stream, which is derived from the workspace's id.
 ///
-/// Encryption with this key hides nothing; it only lets all streams share one format. A new device has to read the keys
-/// stream before it has any key. Each key in the stream is encrypted for one device.
+/// Encryption with this key hides nothing; it only lets all streams share one format. A new device
+/// has to read the keys stream before it has any key. Each key in the stream is encrypted for one
+/// device.
 pub fn keys_stream_key(workspace: WorkspaceId) -> ContentKey {
     ContentKey(blake3::derive_key("muster keys stream v1", workspace.as_bytes()))
 }
 
-/// A key that never leaves this device. It encrypts caches and local values, and marks records that this device has
-/// verified.
+/// A key that never leaves this device. It encrypts caches and local values, and marks records that
+/// this device has verified.
 #[derive(Clone, ZeroizeOnDrop)]
 pub struct LocalKey([u8; 32]);
 
@@ -154,8 +158,9 @@ impl LocalKey {
         &self.0
     }
 
-    /// Returns this device's mark for the verified `record` of `workspace`: a keyed hash that is stored with the
-    /// record, so that its signature needn't be checked again, nor its `id` computed.
+    /// Returns this device's mark for the verified `record` of `workspace`: a keyed hash that is
+    /// stored with the record, so that its signature needn't be checked again, nor its `id`
+    /// computed.
     pub(crate) fn record_mark(
         &self,
         workspace: WorkspaceId,
@@ -183,12 +188,14 @@ impl LocalKey {
             == blake3::Hash::from_bytes(mark)
     }
 
-    /// Encrypts a value called `name` for this device's disk. `nonce` is random and never used twice.
+    /// Encrypts a value called `name` for this device's disk. `nonce` is random and never used
+    /// twice.
     pub(crate) fn seal_local_value(&self, name: &str, nonce: [u8; 24], value: &[u8]) -> Vec<u8> {
         self.local_value_key().seal(nonce, name.as_bytes(), value)
     }
 
-    /// Opens a value that [`Self::seal_local_value`] sealed under this name; `None` if it is anything else.
+    /// Opens a value that [`Self::seal_local_value`] sealed under this name; `None` if it is
+    /// anything else.
     pub(crate) fn open_local_value(&self, name: &str, sealed: &[u8]) -> Option<Vec<u8>> {
         self.local_value_key().open(name.as_bytes(), sealed)
     }
@@ -258,13 +265,15 @@ pub fn wrap_key(key: &ContentKey, recipient: &str) -> Result<Vec<u8>, KeyError> 
     encrypt_for(recipient, &key.0)
 }
 
-/// Encrypts `content` for the device with the age recipient `recipient` (`age1…`), as a binary age file.
+/// Encrypts `content` for the device with the age recipient `recipient` (`age1…`), as a binary age
+/// file.
 pub fn encrypt_for(recipient: &str, content: &[u8]) -> Result<Vec<u8>, KeyError> {
     let to = parse_recipient(recipient).ok_or(KeyError::BadRecipient)?;
     age::encrypt(&to, content).map_err(|err| KeyError::NotSealed(err.to_string()))
 }
 
-/// Reads an `age1…` recipient; `None` if it is malformed, or if encryption for it would be insecure ([`LOW_ORDER`]).
+/// Reads an `age1…` recipient; `None` if it is malformed, or if encryption for it would be insecure
+/// ([`LOW_ORDER`]).
 pub(crate) fn parse_recipient(text: &str) -> Option<age::x25519::Recipient> {
     let point = recipient_point(text)?;
     let is_insecure = LOW_ORDER.iter().any(|low| same_point(&point, low));
@@ -297,10 +306,11 @@ pub(crate) enum AgeFileError {
 /// Maximum number of recipients of an age file.
 const MAX_RECIPIENTS: usize = 4096;
 
-/// Returns whether the header of an age file is short enough for [`MAX_RECIPIENTS`]. The library parses the
-/// header again after each line, and tries the key on each recipient.
+/// Returns whether the header of an age file is short enough for [`MAX_RECIPIENTS`]. The library
+/// parses the header again after each line, and tries the key on each recipient.
 fn has_short_header(file: &[u8]) -> bool {
-    // A recipient has two lines with 98 bytes in all. The rest is room for the first, last and padding lines.
+    // A recipient has two lines with 98 bytes in all. The rest is room for the first, last and
+    // padding lines.
     let beginning = file.get(..100 * MAX_RECIPIENTS + 1024).unwrap_or(file);
     beginning
         .split(|it| *it == b'\n')
@@ -330,7 +340,8 @@ pub(crate) fn open_age_file(
     let reader = age::Decryptor::new_buffered(file)
         .and_then(|it| it.decrypt(std::iter::once(identity)))
         .map_err(refuse)?;
-    // Secrets fit into this capacity. A vector that grows leaves copies in memory that aren't wiped.
+    // Secrets fit into this capacity. A vector that grows leaves copies in memory that aren't
+    // wiped.
     let mut content = Zeroizing::new(Vec::with_capacity(4096));
     reader.take(max.saturating_add(1)).read_to_end(&mut content).map_err(|err| {
         tracing::debug!(%err, "an encrypted file was refused");
@@ -340,8 +351,8 @@ pub(crate) fn open_age_file(
     if len > max { Err(AgeFileError::TooLong) } else { Ok(content) }
 }
 
-/// The points of small order on Curve25519 and its twist. Encryption to one of them would reveal the key to outsiders,
-/// and makes age panic. Source: <https://cr.yp.to/ecdh.html>.
+/// The points of small order on Curve25519 and its twist. Encryption to one of them would reveal
+/// the key to outsiders, and makes age panic. Source: <https://cr.yp.to/ecdh.html>.
 const LOW_ORDER: [&str; 7] = [
     "0000000000000000000000000000000000000000000000000000000000000000",
     "0100000000000000000000000000000000000000000000000000000000000000",

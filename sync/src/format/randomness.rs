@@ -13,12 +13,14 @@ pub(crate) fn random_bytes<const N: usize>() -> Result<[u8; N], RandomnessError>
     fill_random(&mut bytes).map(|()| bytes)
 }
 
-/// Returns the id for a new action. It is random, so that a restored backup or a cloned machine can't repeat it.
+/// Returns the id for a new action. It is random, so that a restored backup or a cloned machine
+/// can't repeat it.
 pub fn new_action_id() -> Result<ActionId, RandomnessError> {
     random_bytes().map(ActionId::from_bytes)
 }
 
-/// Returns a random seed for the timing of attempts, not for secrets. It is zero if there is no randomness.
+/// Returns a random seed for the timing of attempts, not for secrets. It is zero if there is no
+/// randomness.
 pub(crate) fn random_seed() -> u64 {
     u64::from_le_bytes(random_bytes().unwrap_or_default())
 }

@@ -1,7 +1,9 @@
-//! Receipts: a device's signed statement of the envelopes and attached files that it has, and of its results.
+//! Receipts: a device's signed statement of the envelopes and attached files that it has, and of
+//! its results.
 //!
-//! A receipt travels over connections, and in bundles and folders. It tells the author of an answer that it has arrived,
-//! shows whether devices agree, and lets a reply leave out what its reader has already.
+//! A receipt travels over connections, and in bundles and folders. It tells the author of an answer
+//! that it has arrived, shows whether devices agree, and lets a reply leave out what its reader has
+//! already.
 //!
 //! **Invariant:** a receipt never seems to list more than its device has. It may seem to list less.
 
@@ -29,10 +31,12 @@ pub(crate) fn short_id(id: &[u8; 32]) -> ShortId {
     id.first_chunk().copied().unwrap_or_default()
 }
 
-/// The envelopes and attached files of a replica, in about half a kilobyte for each author. It contains no names.
+/// The envelopes and attached files of a replica, in about half a kilobyte for each author. It
+/// contains no names.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Holdings {
-    /// Digests of the full buckets of the [index](crate::format::index), with the group and the number of each.
+    /// Digests of the full buckets of the [index](crate::format::index), with the group and the
+    /// number of each.
     buckets: BTreeSet<(DevicePrefix, u32, Digest)>,
     /// Envelopes of all other buckets.
     envelopes: BTreeSet<ShortId>,
@@ -92,8 +96,8 @@ impl Holdings {
         index.group_summaries().all(|it| self.missing_in_group(index, it.prefix).next().is_none())
     }
 
-    /// Returns the missing envelopes of `index`, except those of buckets that are listed as full. The listed replica may
-    /// simply be further along in such a log than `index`.
+    /// Returns the missing envelopes of `index`, except those of buckets that are listed as full.
+    /// The listed replica may simply be further along in such a log than `index`.
     pub(crate) fn certainly_missing(
         &self,
         index: &EnvelopeIndex,
@@ -120,8 +124,8 @@ impl Holdings {
             || self.buckets.iter().any(|&(prefix, number, _)| is_unfilled(prefix, number))
     }
 
-    /// Returns the envelopes in one bucket of `index` that aren't listed one by one, each with whether it belongs to the
-    /// control history.
+    /// Returns the envelopes in one bucket of `index` that aren't listed one by one, each with
+    /// whether it belongs to the control history.
     fn unlisted(
         &self,
         index: &EnvelopeIndex,
@@ -153,7 +157,8 @@ fn all_buckets(index: &EnvelopeIndex) -> impl Iterator<Item = (DevicePrefix, u32
     })
 }
 
-/// The [shared fingerprint](muster_model::snapshot::Review::shared_fingerprint) of each review that has one.
+/// The [shared fingerprint](muster_model::snapshot::Review::shared_fingerprint) of each review that
+/// has one.
 pub type Fingerprints = BTreeMap<ReviewId, String>;
 
 /// Signed statement of what a device had at one moment.
@@ -172,13 +177,15 @@ pub struct Receipt {
     /// The format that the device writes.
     #[serde(default = "implied_format")]
     pub format: u8,
-    /// The number of answers in each review in which the device's user has begun, and has sent nothing.
+    /// The number of answers in each review in which the device's user has begun, and has sent
+    /// nothing.
     #[serde(default)]
     pub unsent: BTreeMap<ReviewId, usize>,
 }
 
 impl Receipt {
-    /// Signs for the device of `signer` that it has `holdings` and `key`, and computed the results in `snapshot`.
+    /// Signs for the device of `signer` that it has `holdings` and `key`, and computed the results
+    /// in `snapshot`.
     pub fn sign(
         signer: &Signer,
         snapshot: &Workspace,
@@ -207,28 +214,30 @@ impl Receipt {
         Self { signature: signer.sign_digest(&self.digest(workspace)).to_vec(), ..self }
     }
 
-    /// Returns whether its device signed it for `workspace`. That doesn't say whether the device is a member's.
+    /// Returns whether its device signed it for `workspace`. That doesn't say whether the device is
+    /// a member's.
     pub fn is_valid(&self, workspace: WorkspaceId) -> bool {
         let signature = <[u8; 64]>::try_from(self.signature.as_slice());
         signature.is_ok_and(|it| is_valid_signature(&self.device, &self.digest(workspace), &it))
     }
 
-    /// Returns whether it replaces `other`, a receipt of the same device. A device whose clock was set back has more
-    /// than before; one that was restored from a backup has a later time.
+    /// Returns whether it replaces `other`, a receipt of the same device. A device whose clock was
+    /// set back has more than before; one that was restored from a backup has a later time.
     pub fn is_newer_than(&self, other: &Self) -> bool {
         self.format > other.format
             || self.written > other.written
             || self.holdings.envelope_count() > other.holdings.envelope_count()
     }
 
-    /// Returns whether it is later than `other` and lists no less. Two receipts can each be [newer](Self::is_newer_than)
-    /// than the other, and peers would pass those around forever.
+    /// Returns whether it is later than `other` and lists no less. Two receipts can each be
+    /// [newer](Self::is_newer_than) than the other, and peers would pass those around forever.
     pub(crate) fn follows(&self, other: &Self) -> bool {
         self.written > other.written
             && self.holdings.envelope_count() >= other.holdings.envelope_count()
     }
 
-    /// Returns a hash of everything but the time. A receipt with the same hash as an earlier one tells nothing new.
+    /// Returns a hash of everything but the time. A receipt with the same hash as an earlier one
+    /// tells nothing new.
     pub(crate) fn content_hash(&self) -> [u8; 32] {
         let mut content = to_postcard(&(self.device, self.key, &self.holdings, &self.fingerprints));
         if self.format != implied_format() {

@@ -1,4 +1,5 @@
-//! The user's own relay: its address, and the access token that it asks for. Both are validated when they are parsed.
+//! The user's own relay: its address, and the access token that it asks for. Both are validated
+//! when they are parsed.
 
 use std::{fmt, str::FromStr};
 
@@ -19,7 +20,8 @@ pub struct Relay {
 }
 
 impl Relay {
-    /// Takes the token of the `known` relay with this address, unless one is set. No other address ever gets it.
+    /// Takes the token of the `known` relay with this address, unless one is set. No other address
+    /// ever gets it.
     pub fn keep_token(&mut self, known: &[Self]) {
         if self.token.is_none() {
             self.token = known.iter().find(|it| it.url == self.url).and_then(|it| it.token.clone());
@@ -48,7 +50,8 @@ pub enum RelayError {
     Path,
     /// The address is longer than [`MAX_URL`].
     TooLong,
-    /// The token is empty, is longer than [`MAX_TOKEN`], or has other than visible ASCII characters.
+    /// The token is empty, is longer than [`MAX_TOKEN`], or has other than visible ASCII
+    /// characters.
     Token,
     /// The text isn't the address of an HTTP proxy.
     Proxy,
@@ -70,7 +73,8 @@ impl RelayUrl {
         host.strip_suffix('.').unwrap_or(host)
     }
 
-    /// Returns whether the connection to the relay isn't encrypted, so that the token could be read.
+    /// Returns whether the connection to the relay isn't encrypted, so that the token could be
+    /// read.
     pub fn is_unencrypted(&self) -> bool {
         self.0.starts_with("http://")
     }

@@ -1,7 +1,9 @@
-//! Requests for answers that facilitators sent, with their secrets and addresses, and what became of them.
+//! Requests for answers that facilitators sent, with their secrets and addresses, and what became
+//! of them.
 //!
-//! Each request has a random secret, which gives the *code* that the reply has to contain. `replica::guest_requests`
-//! explains how requests are stored. The order of all fields and variants is the stored format.
+//! Each request has a random secret, which gives the *code* that the reply has to contain.
+//! `replica::guest_requests` explains how requests are stored. The order of all fields and variants
+//! is the stored format.
 
 use std::{collections::BTreeSet, fmt};
 
@@ -159,7 +161,8 @@ pub enum RequestExposure {
     /// All readers still have the right.
     #[default]
     None,
-    /// A revoked device of a facilitator, or a replaced recovery code. The secret isn't given out again.
+    /// A revoked device of a facilitator, or a replaced recovery code. The secret isn't given out
+    /// again.
     FormerDevice,
     /// A member who is no longer a facilitator. The secret no longer proves who answered, either.
     FormerFacilitator,
@@ -200,10 +203,12 @@ pub struct AskedOwner {
     pub actions: Vec<AskedAction>,
 }
 
-/// A request for the status of actions. Each has its own code, so the numbers of its lines keep their meaning.
+/// A request for the status of actions. Each has its own code, so the numbers of its lines keep
+/// their meaning.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StatusRequest {
-    /// It has either a member or an address. A member's address is kept with their other requests, where it can be erased.
+    /// It has either a member or an address. A member's address is kept with their other requests,
+    /// where it can be erased.
     pub sent: SentRequest,
     /// Name of an owner who isn't a member.
     pub name: String,
@@ -221,8 +226,8 @@ impl StatusRequest {
     }
 }
 
-/// The part of the [`RequestBook`] that says how far asking has come. It has no secret, address or words, so the node
-/// publishes it with every snapshot.
+/// The part of the [`RequestBook`] that says how far asking has come. It has no secret, address or
+/// words, so the node publishes it with every snapshot.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ContactLog {
     /// In the order in which they were written.
@@ -264,7 +269,8 @@ pub struct RequestBook {
     pub contacts: Vec<ContactNote>,
     /// The oldest first.
     pub forms: Vec<FormOutline>,
-    /// Whether there are requests in the format of another version of Muster, and no member was asked again since.
+    /// Whether there are requests in the format of another version of Muster, and no member was
+    /// asked again since.
     pub has_unreadable: bool,
 }
 
@@ -334,7 +340,8 @@ impl RequestBook {
         self.latest(review, Some(member)).map(SentRequest::code)
     }
 
-    /// Returns the address at which `member` was last asked in `review`, or else in any review; empty if unknown.
+    /// Returns the address at which `member` was last asked in `review`, or else in any review;
+    /// empty if unknown.
     pub fn address(&self, review: ReviewId, member: MemberId) -> &str {
         let in_any_review = || self.requests.iter().rfind(|it| it.member == Some(member));
         self.latest(review, Some(member)).or_else(in_any_review).map_or("", |it| &it.address)
@@ -351,8 +358,8 @@ impl RequestBook {
         }
     }
 
-    /// Returns whether the code of `request` may be known to another person than the one who was asked: a former
-    /// facilitator, or the holder of an address that was corrected since.
+    /// Returns whether the code of `request` may be known to another person than the one who was
+    /// asked: a former facilitator, or the holder of an address that was corrected since.
     pub fn is_shared(&self, request: &SentRequest) -> bool {
         let latest = self.latest(request.review, request.member).unwrap_or(request);
         let is_corrected =

@@ -58,12 +58,14 @@ pub struct Ticket {
     pub workspace: WorkspaceId,
     /// The secret from which the invitation's key derives.
     pub secret: [u8; 16],
-    /// Devices to ask, the inviter's first. The ticket's text holds at most [`Self::MAX_HOSTS`], each with at most
-    /// [`Self::MAX_SOCKETS`] socket addresses.
+    /// Devices to ask, the inviter's first. The ticket's text holds at most [`Self::MAX_HOSTS`],
+    /// each with at most [`Self::MAX_SOCKETS`] socket addresses.
     pub hosts: Vec<DeviceAddress>,
-    /// The relay of the inviter's organisation, if they use one. A host's own relay leads to that host only.
+    /// The relay of the inviter's organisation, if they use one. A host's own relay leads to that
+    /// host only.
     pub relay: Option<Relay>,
-    /// Name of the shared folder through which the holder can join; `None` if the inviter uses none.
+    /// Name of the shared folder through which the holder can join; `None` if the inviter uses
+    /// none.
     pub folder: Option<String>,
     /// Time after which members refuse it; `None` if it doesn't say.
     pub expires: Option<Timestamp>,
@@ -138,7 +140,8 @@ impl Ticket {
         }
     }
 
-    /// Returns the questionnaire, if this program can show its questions before the holder is admitted.
+    /// Returns the questionnaire, if this program can show its questions before the holder is
+    /// admitted.
     pub fn answerable_questionnaire(&self) -> Option<&Questionnaire> {
         self.questionnaire.as_deref().filter(|it| it.is_answerable())
     }
@@ -231,8 +234,9 @@ impl FromStr for Ticket {
     ///
     /// # Errors
     ///
-    /// [`TicketError::Damaged`] or [`TicketError::OtherFormat`] if the text begins like a ticket, but can't be read. The
-    /// other errors mean that it is something else. An expired ticket is read like any other.
+    /// [`TicketError::Damaged`] or [`TicketError::OtherFormat`] if the text begins like a ticket,
+    /// but can't be read. The other errors mean that it is something else. An expired ticket is
+    /// read like any other.
     fn from_str(text: &str) -> Result<Self, TicketError> {
         if text.len() > Self::MAX_TEXT {
             return Err(TicketError::TooLong);

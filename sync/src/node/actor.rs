@@ -38,9 +38,11 @@ use crate::{format::keys::identity::Identity, transport::net::ProxyUrl};
 
 /// Time between two searches for old outgoing mails, and between attempts at unfinished steps.
 const CLEAN_UP_INTERVAL: Duration = Duration::from_mins(1);
-/// Time between two looks for a new proxy setting, and for a network that another process has given up.
+/// Time between two looks for a new proxy setting, and for a network that another process has given
+/// up.
 const NETWORK_CHECK_INTERVAL: Duration = Duration::from_secs(2);
-/// Most messages handled in one pass of the loop. The records that they bring are then stored together.
+/// Most messages handled in one pass of the loop. The records that they bring are then stored
+/// together.
 const MAX_BATCH: usize = 512;
 
 #[derive(Debug)]
@@ -49,7 +51,8 @@ pub(super) struct NodeActor {
     open_workspaces: BTreeMap<WorkspaceId, OpenWorkspace>,
     failed_to_open: Vec<UnopenedWorkspace>,
     other_formats: Vec<(PathBuf, OtherFormat)>,
-    /// Failed deletions of key copies and outgoing mails. Open workspaces keep their other unfinished steps.
+    /// Failed deletions of key copies and outgoing mails. Open workspaces keep their other
+    /// unfinished steps.
     unfinished: Vec<UnfinishedStep>,
     /// The proxy setting, as it was last read.
     proxy: Option<ProxyUrl>,
@@ -196,7 +199,8 @@ impl NodeActor {
         }
     }
 
-    /// Processes changes of the workspaces, and publishes the state if it differs from the former one.
+    /// Processes changes of the workspaces, and publishes the state if it differs from the former
+    /// one.
     pub(super) fn publish_state(&mut self) {
         self.open_workspaces.values_mut().for_each(OpenWorkspace::process_changes);
         self.send_state();

@@ -11,12 +11,14 @@ thread_local! {
     static OFFSET: Cell<i64> = const { Cell::new(0) };
 }
 
-/// Returns the days by which this thread's clock is ahead of the system's. It is zero except in tests and the example.
+/// Returns the days by which this thread's clock is ahead of the system's. It is zero except in
+/// tests and the example.
 pub fn thread_offset() -> i64 {
     OFFSET.get()
 }
 
-/// Sets this thread's clock ahead or back, so that a story can span months without affecting the threads beside it.
+/// Sets this thread's clock ahead or back, so that a story can span months without affecting the
+/// threads beside it.
 pub fn set_thread_offset(days: i64) {
     OFFSET.set(days);
 }
@@ -29,7 +31,8 @@ pub fn now() -> Timestamp {
     Timestamp(millis.saturating_add_signed(thread_offset().saturating_mul(86_400_000)))
 }
 
-/// Returns whether this machine was suspended between two ticks: they are 15 seconds apart instead of five at most.
+/// Returns whether this machine was suspended between two ticks: they are 15 seconds apart instead
+/// of five at most.
 pub(super) fn was_suspended(last_tick: Timestamp, now: Timestamp) -> bool {
     now.0.saturating_sub(last_tick.0) >= 15_000
 }

@@ -1,7 +1,7 @@
 //! Arguments, results and errors of the commands on [`NodeHandle`](super::NodeHandle).
 //!
-//! *Verification words* are derived from the key of a joining device. The joiner and a member compare them by phone or
-//! in person before the device is admitted.
+//! *Verification words* are derived from the key of a joining device. The joiner and a member
+//! compare them by phone or in person before the device is admitted.
 
 use std::{fmt, path::PathBuf};
 
@@ -27,7 +27,8 @@ use crate::{
 pub struct Committed {
     /// The envelopes written, in order; empty if nothing changed.
     pub envelopes: Vec<EnvelopeId>,
-    /// The new recovery code, if the changeset removed or demoted an owner. It has to be shown once.
+    /// The new recovery code, if the changeset removed or demoted an owner. It has to be shown
+    /// once.
     pub recovery_code: Option<String>,
 }
 
@@ -38,10 +39,11 @@ pub struct RestoreRequest {
     pub code: RecoverySecret,
     /// Name of the owner whose device this becomes; needed only if there are several.
     pub owner: Option<String>,
-    /// Whether a name that no owner has makes a new one. The user confirms that, because it may be a typing mistake.
+    /// Whether a name that no owner has makes a new one. The user confirms that, because it may be
+    /// a typing mistake.
     pub allows_new_owner: bool,
-    /// Whether a replaced code restores the part of a folder that it still opens. That is the last resort of a user who
-    /// never got the new code.
+    /// Whether a replaced code restores the part of a folder that it still opens. That is the last
+    /// resort of a user who never got the new code.
     pub allows_old_code: bool,
     /// Name of this device.
     pub device: String,
@@ -50,14 +52,15 @@ pub struct RestoreRequest {
 /// A complete copy of a workspace.
 #[derive(Clone)]
 pub enum RestoreSource {
-    /// The workspace as this device has it. The user becomes an owner, and reads what is sealed for the code.
+    /// The workspace as this device has it. The user becomes an owner, and reads what is sealed for
+    /// the code.
     ThisDevice(WorkspaceId),
     Bundle {
         bytes: Vec<u8>,
         passphrase: Option<Passphrase>,
     },
-    /// A shared folder or a backup, which the restored device goes on using. Or a copy of any member's data folder, or
-    /// of one workspace's folder in it, which is only read.
+    /// A shared folder or a backup, which the restored device goes on using. Or a copy of any
+    /// member's data folder, or of one workspace's folder in it, which is only read.
     DataFolder(PathBuf),
     /// A member's device that is online.
     Device {
@@ -78,11 +81,12 @@ impl fmt::Debug for RestoreSource {
     }
 }
 
-/// The user's decision on a request file. It only matters if the ticket doesn't admit the device automatically.
+/// The user's decision on a request file. It only matters if the ticket doesn't admit the device
+/// automatically.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum JoinDecision {
-    /// The user hasn't decided. The device is admitted if its ticket allows automatic admission. Otherwise the request
-    /// waits until a member has compared the verification words.
+    /// The user hasn't decided. The device is admitted if its ticket allows automatic admission.
+    /// Otherwise the request waits until a member has compared the verification words.
     AsTicketAllows,
     /// The verification words were compared, and the device is admitted.
     Admit,
@@ -235,7 +239,8 @@ pub enum CommandError {
     Request(String),
     #[error("the network is switched off for this organisation")]
     NetworkOff,
-    /// No device was reached, and neither was the relay. `Display` leaves out the reason, as for `Refused`.
+    /// No device was reached, and neither was the relay. `Display` leaves out the reason, as for
+    /// `Refused`.
     #[error("there is no connection to the relay")]
     Relay(RelayProblem),
     #[error("the network can't be used: {0}")]
@@ -314,11 +319,13 @@ impl From<WriteError> for CommandError {
 #[derive(Debug, Clone)]
 pub struct NodeOptions {
     pub data_dir: PathBuf,
-    /// Overrides every workspace's mode for this run, also for joining (`--offline`, `--bind 127.0.0.1`).
+    /// Overrides every workspace's mode for this run, also for joining (`--offline`,
+    /// `--bind 127.0.0.1`).
     pub mode: Option<NetworkMode>,
     /// Whether to start the network for workspaces whose mode allows it.
     pub network: bool,
-    /// Returns the English sentence of a refusal. The node sends it to a device whose join request is refused.
+    /// Returns the English sentence of a refusal. The node sends it to a device whose join request
+    /// is refused.
     pub describe_refusal: fn(&Refusal) -> String,
 }
 

@@ -1,9 +1,11 @@
-//! Reading and writing of shared folders and backups, which others control and which may stop responding.
+//! Reading and writing of shared folders and backups, which others control and which may stop
+//! responding.
 //!
-//! Each call to the file system runs in a thread of its own. If it doesn't return in time, the thread is left behind,
-//! and no other call for that path begins until it has ended.
+//! Each call to the file system runs in a thread of its own. If it doesn't return in time, the
+//! thread is left behind, and no other call for that path begins until it has ended.
 //!
-//! **Invariant:** no link inside the workspace's folder is followed, and no existing file is changed.
+//! **Invariant:** no link inside the workspace's folder is followed, and no existing file is
+//! changed.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -36,9 +38,11 @@ const LISTING_LIMIT: Duration = Duration::from_secs(10);
 const READ_LIMIT: Duration = Duration::from_secs(10);
 /// Time limit for writing or deleting one file.
 const WRITE_LIMIT: Duration = Duration::from_secs(30);
-/// Number of files that are read at the same time. After as many have run out of time, the others aren't tried.
+/// Number of files that are read at the same time. After as many have run out of time, the others
+/// aren't tried.
 const PARALLEL_READS: usize = 8;
-/// Most entries of a workspace's folder. A device keeps some hundred, and one for each attached file.
+/// Most entries of a workspace's folder. A device keeps some hundred, and one for each attached
+/// file.
 const MAX_ENTRIES: usize = 100_000;
 /// Length of the beginning by which a file is recognised. It includes the cover of a bundle.
 const HEAD_LENGTH: u64 = 128;
@@ -55,7 +59,8 @@ pub(super) struct FolderIo {
 }
 
 impl FolderIo {
-    /// Starts `work` on `path`. The result is `None` if it takes longer than `limit`, or an earlier call still runs.
+    /// Starts `work` on `path`. The result is `None` if it takes longer than `limit`, or an earlier
+    /// call still runs.
     fn run<T: Send + 'static, F: FnOnce(&Path) -> T + Send + 'static>(
         &mut self,
         path: PathBuf,
@@ -81,8 +86,8 @@ impl FolderIo {
         async move { tokio::time::timeout(limit, result).await.ok()?.ok() }
     }
 
-    /// Returns the absolute path of the folder that the user means by `path`. If that is the folder of `workspace`
-    /// itself, it is the one around it.
+    /// Returns the absolute path of the folder that the user means by `path`. If that is the folder
+    /// of `workspace` itself, it is the one around it.
     pub(super) async fn locate(
         &mut self,
         path: PathBuf,
@@ -147,7 +152,8 @@ impl FolderIo {
         read_result(self.run(root, LISTING_LIMIT, list_root).await)
     }
 
-    /// Reads the files at `paths` below `root`. Of a file whose beginning `is_wanted` refuses, only that is returned.
+    /// Reads the files at `paths` below `root`. Of a file whose beginning `is_wanted` refuses, only
+    /// that is returned.
     pub(super) async fn read(
         &mut self,
         root: &Path,
@@ -205,8 +211,8 @@ impl FolderIo {
     }
 }
 
-/// Returns `path` as the settings store it: absolute, without `..`, and without the folder of `workspace` at its end.
-/// Links stay as they are, so that the user recognises the path.
+/// Returns `path` as the settings store it: absolute, without `..`, and without the folder of
+/// `workspace` at its end. Links stay as they are, so that the user recognises the path.
 pub(super) fn normalize(path: &Path, workspace: WorkspaceId) -> PathBuf {
     let mut normal = PathBuf::new();
     for part in std::path::absolute(path).as_deref().unwrap_or(path).components() {
@@ -223,8 +229,9 @@ pub(super) fn normalize(path: &Path, workspace: WorkspaceId) -> PathBuf {
     normal
 }
 
-/// Returns the subfolder of `chosen` that is named after `workspace`. If there is none, a sync program or a user may
-/// have renamed it: then it is `chosen` itself or a subfolder such as `muster-… (1)`, whichever holds the files.
+/// Returns the subfolder of `chosen` that is named after `workspace`. If there is none, a sync
+/// program or a user may have renamed it: then it is `chosen` itself or a subfolder such as
+/// `muster-… (1)`, whichever holds the files.
 fn find_root(chosen: &Path, workspace: WorkspaceId) -> PathBuf {
     let name = folder::root_name(workspace);
     let usual = chosen.join(&name);
@@ -248,8 +255,8 @@ fn holds_workspace(root: &Path, workspace: WorkspaceId) -> bool {
     })
 }
 
-/// Searches small text files breadth first, until [`SEARCH_TIME`] is over. Others aren't opened, because a cloud service
-/// would download them.
+/// Searches small text files breadth first, until [`SEARCH_TIME`] is over. Others aren't opened,
+/// because a cloud service would download them.
 fn find_codes(top: &Path) -> Vec<(PathBuf, RecoverySecret)> {
     let started = Instant::now();
     let mut queue = VecDeque::from([top.to_owned()]);
@@ -292,8 +299,8 @@ fn create_folder(path: &Path) -> io::Result<()> {
     fs::create_dir(path).map(|()| inherit_access(path)).or_else(ignore_existing)
 }
 
-/// Gives other accounts the access to the new entry at `path` that they have to the folder around it, whatever the
-/// umask. A file only becomes readable.
+/// Gives other accounts the access to the new entry at `path` that they have to the folder around
+/// it, whatever the umask. A file only becomes readable.
 #[cfg(unix)]
 fn inherit_access(path: &Path) {
     use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, fchown};
@@ -376,8 +383,8 @@ fn list_root(root: &Path) -> io::Result<FolderListing> {
     Ok(listing)
 }
 
-/// Returns the entries of `folder`, without those that systems and sync programs keep there for themselves.
-/// Placeholders for Muster's files are included.
+/// Returns the entries of `folder`, without those that systems and sync programs keep there for
+/// themselves. Placeholders for Muster's files are included.
 fn list_entries(folder: &Path) -> io::Result<Vec<(String, Metadata)>> {
     let mut entries = Vec::new();
     for entry in fs::read_dir(folder)? {
@@ -431,8 +438,8 @@ fn read_file(path: &Path, is_wanted: fn(&[u8]) -> bool) -> Result<Vec<u8>, FileF
     })
 }
 
-/// Creates the file under its final name, because sync programs would carry a temporary one too. Durable on return,
-/// where the file system supports that.
+/// Creates the file under its final name, because sync programs would carry a temporary one too.
+/// Durable on return, where the file system supports that.
 fn create_file(path: &Path, bytes: &[u8]) -> io::Result<FileStamp> {
     let mut file = OpenOptions::new().write(true).create_new(true).open(path)?;
     let written = file.write_all(bytes).and_then(|()| file.sync_all().or_else(ignore_unsupported));

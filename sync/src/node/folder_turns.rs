@@ -1,7 +1,8 @@
-//! Turns with shared folders and backups, as [`crate::transport::folder`] describes them, and the commands about folders.
+//! Turns with shared folders and backups, as [`crate::transport::folder`] describes them, and the
+//! commands about folders.
 //!
-//! A turn runs outside the node's task, which it calls for each step, so that a slow folder delays no other command.
-//! Turns run one after the other.
+//! A turn runs outside the node's task, which it calls for each step, so that a slow folder delays
+//! no other command. Turns run one after the other.
 
 mod joining;
 
@@ -67,7 +68,8 @@ impl FolderTurns {
     }
 }
 
-/// Takes turns with all folders for as long as the node runs. The returned future doesn't keep the node running.
+/// Takes turns with all folders for as long as the node runs. The returned future doesn't keep the
+/// node running.
 pub(super) fn take_turns(handle: &NodeHandle) -> impl Future<Output = ()> + use<> {
     let NodeHandle { requests, node_state, events, folder_turns } = handle.clone();
     let requests = requests.downgrade();
@@ -124,7 +126,8 @@ impl Turn<'_> {
         self.handle.run_in(self.workspace, move |open| step(open, &path)).await
     }
 
-    /// Reads and writes the folder. Returns what was exchanged, and the folder's problem if it has one.
+    /// Reads and writes the folder. Returns what was exchanged, and the folder's problem if it has
+    /// one.
     async fn run(
         mut self,
         urgency: Urgency,
@@ -162,7 +165,8 @@ impl Turn<'_> {
             let (received, has_more) =
                 self.step(|open, path| open.take_in_files(path, files)).await?;
             self.summary.received = self.summary.received.saturating_add(received);
-            // The new envelopes may open files that were skipped earlier, or refer to attached files.
+            // The new envelopes may open files that were skipped earlier, or refer to attached
+            // files.
             if !has_more && received == 0 {
                 break;
             }
@@ -222,19 +226,21 @@ fn readable_files(listing: &FolderListing) -> Vec<(u64, String)> {
 
 /// Exchange through folders. None of it depends on the network mode.
 ///
-/// The node reads and writes all folders by itself: at its start, every half minute, after each change other than an
-/// answer, and when it is stopped.
+/// The node reads and writes all folders by itself: at its start, every half minute, after each
+/// change other than an answer, and when it is stopped.
 impl NodeHandle {
-    /// Uses the existing folder at `path` for `workspace`, and exchanges with it once. For a folder that is in use, it
-    /// changes the kind, unless colleagues share it, ends its [notice](crate::transport::folder::FolderNotice), and
-    /// writes again what was deleted or damaged. A new folder that can't be written isn't added. An owner's shared folder
-    /// becomes the team's.
+    /// Uses the existing folder at `path` for `workspace`, and exchanges with it once. For a folder
+    /// that is in use, it changes the kind, unless colleagues share it, ends its
+    /// [notice](crate::transport::folder::FolderNotice), and writes again what was deleted or
+    /// damaged. A new folder that can't be written isn't added. An owner's shared folder becomes
+    /// the team's.
     ///
     /// # Errors
     ///
-    /// [`FolderError::InsideDataFolder`], [`FolderError::HoldsRecoveryCode`], or [`FolderError::Unusable`] if the folder
-    /// can't be read or written. [`FolderError::NotThisWorkspace`] if this device is joining, and the folder has nothing
-    /// of the workspace.
+    /// [`FolderError::InsideDataFolder`], [`FolderError::HoldsRecoveryCode`], or
+    /// [`FolderError::Unusable`] if the folder can't be read or written.
+    /// [`FolderError::NotThisWorkspace`] if this device is joining, and the folder has nothing of
+    /// the workspace.
     pub async fn add_folder(
         &self,
         workspace: WorkspaceId,
@@ -256,7 +262,8 @@ impl NodeHandle {
         let summary = FolderSummary::default();
         let turn = Turn { handle: self, io, workspace, path: path.clone(), summary };
         turn.step(move |open, path| {
-            // Colleagues rely on this device's receipts, and a shared folder restores the workspace too.
+            // Colleagues rely on this device's receipts, and a shared folder restores the workspace
+            // too.
             let kind = if open.is_used_by_others(path) { FolderKind::Shared } else { kind };
             open.set_folder(path, Some(kind))?;
             if is_new {
@@ -289,8 +296,8 @@ impl NodeHandle {
         Err(err)
     }
 
-    /// Checks that no recovery code of `workspace` is saved in `folder`. A replaced code counts, since it opens older
-    /// data. Only owners search: nobody else is to be shown the way to a code.
+    /// Checks that no recovery code of `workspace` is saved in `folder`. A replaced code counts,
+    /// since it opens older data. Only owners search: nobody else is to be shown the way to a code.
     ///
     /// # Errors
     ///
@@ -317,7 +324,8 @@ impl NodeHandle {
         .await
     }
 
-    /// Stops using the folder at `path`, which needn't exist any more. Its files stay. See also [`Self::leave_folder`].
+    /// Stops using the folder at `path`, which needn't exist any more. Its files stay. See also
+    /// [`Self::leave_folder`].
     ///
     /// # Errors
     ///
@@ -330,8 +338,9 @@ impl NodeHandle {
         self.leave_folder(workspace, path, None).await.map(drop)
     }
 
-    /// Removes the folder at `path`. If it is shared and the user is a facilitator, it first gets a notice that names
-    /// `successor`, or else the shared folder that was added last. Returns whether that notice was written.
+    /// Removes the folder at `path`. If it is shared and the user is a facilitator, it first gets a
+    /// notice that names `successor`, or else the shared folder that was added last. Returns
+    /// whether that notice was written.
     ///
     /// # Errors
     ///
@@ -369,7 +378,8 @@ impl NodeHandle {
         Ok(is_announced)
     }
 
-    /// Turns the shared folder off for all devices. A last exchange collects answers, and leaves that news in the folder.
+    /// Turns the shared folder off for all devices. A last exchange collects answers, and leaves
+    /// that news in the folder.
     ///
     /// # Errors
     ///
@@ -399,8 +409,8 @@ impl NodeHandle {
         self.run_in(workspace, OpenWorkspace::decline_team_folder).await
     }
 
-    /// Returns the folders whose place the one at `path` takes: missing ones whose files it has, and those from which a
-    /// facilitator has moved to it.
+    /// Returns the folders whose place the one at `path` takes: missing ones whose files it has,
+    /// and those from which a facilitator has moved to it.
     pub async fn superseded_folders(
         &self,
         workspace: WorkspaceId,
@@ -414,8 +424,8 @@ impl NodeHandle {
         self.visit_all_folders(Urgency::Routine).await;
     }
 
-    /// Reads and writes all folders of `workspace` now. A problem with a folder is no error, but part of its
-    /// [`FolderStatus`](super::state::FolderStatus).
+    /// Reads and writes all folders of `workspace` now. A problem with a folder is no error, but
+    /// part of its [`FolderStatus`](super::state::FolderStatus).
     pub async fn exchange_folders(
         &self,
         workspace: WorkspaceId,
@@ -450,7 +460,8 @@ impl NodeHandle {
         turn.run(Urgency::Now).await.map(drop)
     }
 
-    /// Restores the backup at `path` into memory with this device's key, and returns whether everything came back.
+    /// Restores the backup at `path` into memory with this device's key, and returns whether
+    /// everything came back.
     ///
     /// # Errors
     ///
@@ -472,7 +483,8 @@ impl NodeHandle {
         Ok(trial.is_complete())
     }
 
-    /// Restores from the backup or shared folder at `path`. Returns `None` if it holds no workspace's folder.
+    /// Restores from the backup or shared folder at `path`. Returns `None` if it holds no
+    /// workspace's folder.
     pub(super) async fn restore_from_folder(
         &self,
         path: PathBuf,

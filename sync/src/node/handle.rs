@@ -1,6 +1,7 @@
 //! The interface of the node: one typed method for each command.
 //!
-//! A method sends a closure to the node's task, which runs one closure at a time, in the order of their arrival.
+//! A method sends a closure to the node's task, which runs one closure at a time, in the order of
+//! their arrival.
 //!
 //! **Invariant:** the published state contains a change before the method that made it returns.
 
@@ -61,10 +62,11 @@ pub(super) enum NodeRequest {
 ///
 /// # Errors
 ///
-/// Every command fails with [`CommandError::Stopped`] once the node has stopped. A command that names a workspace fails
-/// with [`CommandError::NoWorkspace`] or [`CommandError::Unopened`] if that isn't open. Failures of the disk are
-/// [`CommandError::Store`], [`CommandError::Identity`], [`CommandError::File`] or [`CommandError::DataDir`]. Once a change
-/// couldn't be stored, further ones fail with [`CommandError::ReadOnly`]. The methods list only their other errors.
+/// Every command fails with [`CommandError::Stopped`] once the node has stopped. A command that
+/// names a workspace fails with [`CommandError::NoWorkspace`] or [`CommandError::Unopened`] if that
+/// isn't open. Failures of the disk are [`CommandError::Store`], [`CommandError::Identity`],
+/// [`CommandError::File`] or [`CommandError::DataDir`]. Once a change couldn't be stored, further
+/// ones fail with [`CommandError::ReadOnly`]. The methods list only their other errors.
 #[derive(Debug, Clone)]
 pub struct NodeHandle {
     pub(super) requests: mpsc::Sender<NodeRequest>,
@@ -85,19 +87,22 @@ impl NodeHandle {
         self.events.subscribe()
     }
 
-    /// Returns once every workspace can be shown or has failed to open, or once the node has stopped.
+    /// Returns once every workspace can be shown or has failed to open, or once the node has
+    /// stopped.
     pub async fn wait_until_loaded(&self) {
         if self.watch_state().wait_for(|it| it.loading_count == 0).await.is_err() {
             tracing::debug!("the node stopped before all logs were read");
         }
     }
 
-    /// Returns the names of all workspaces that aren't locked, including those whose logs are unread.
+    /// Returns the names of all workspaces that aren't locked, including those whose logs are
+    /// unread.
     pub async fn workspace_names(&self) -> Result<BTreeMap<WorkspaceId, String>, CommandError> {
         self.run(|actor| Ok(actor.workspace_names())).await
     }
 
-    /// Reads the log of `workspace`, if it is unread. A failure is listed in [`NodeState::unopened`].
+    /// Reads the log of `workspace`, if it is unread. A failure is listed in
+    /// [`NodeState::unopened`].
     pub async fn load(&self, workspace: WorkspaceId) -> Result<(), CommandError> {
         self.run(move |actor| {
             actor.load(workspace);
@@ -120,8 +125,8 @@ impl NodeHandle {
         self.run_async(|actor| Box::pin(actor.refresh())).await
     }
 
-    /// Writes what the folders lack, closes connections and files, and waits until that is done. No command is answered
-    /// after this.
+    /// Writes what the folders lack, closes connections and files, and waits until that is done. No
+    /// command is answered after this.
     pub async fn stop(&self) {
         self.visit_all_folders(Urgency::Now).await;
         if let Err(gone) = self.request(NodeRequest::Stop).await {
@@ -129,7 +134,8 @@ impl NodeHandle {
         }
     }
 
-    /// Creates a workspace called `name`. `me` is the founder's name, `device` the name of this device.
+    /// Creates a workspace called `name`. `me` is the founder's name, `device` the name of this
+    /// device.
     ///
     /// # Errors
     ///
@@ -146,7 +152,8 @@ impl NodeHandle {
         .await
     }
 
-    /// Founds a workspace with copies of the finished reviews and the plans of `from`, which stays unchanged.
+    /// Founds a workspace with copies of the finished reviews and the plans of `from`, which stays
+    /// unchanged.
     pub async fn continue_workspace(
         &self,
         from: WorkspaceId,
@@ -159,7 +166,8 @@ impl NodeHandle {
         .await
     }
 
-    /// Keeps the code of a workspace that was just founded, like [`Self::create_workspace_keeping_code`].
+    /// Keeps the code of a workspace that was just founded, like
+    /// [`Self::create_workspace_keeping_code`].
     pub async fn keep_new_code(&self, code: NewRecoveryCode) -> Result<WorkspaceId, CommandError> {
         self.run_async(move |actor| Box::pin(actor.keep_new_code(code))).await
     }
@@ -174,8 +182,8 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// [`CommandError::Identity`] with `IdentityError::WrongPassphrase`. The workspace stays locked, so the user can
-    /// try again.
+    /// [`CommandError::Identity`] with `IdentityError::WrongPassphrase`. The workspace stays
+    /// locked, so the user can try again.
     pub async fn unlock(
         &self,
         workspace: WorkspaceId,
@@ -205,7 +213,8 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// [`CommandError::Identity`] with `IdentityError::WeakPassphrase` if it is shorter than [`Passphrase::SHORTEST`].
+    /// [`CommandError::Identity`] with `IdentityError::WeakPassphrase` if it is shorter than
+    /// [`Passphrase::SHORTEST`].
     pub async fn protect(
         &self,
         workspace: WorkspaceId,
@@ -217,7 +226,8 @@ impl NodeHandle {
         .await
     }
 
-    /// Protects the key file of a workspace with a random passphrase that the caller has stored in the keychain.
+    /// Protects the key file of a workspace with a random passphrase that the caller has stored in
+    /// the keychain.
     pub async fn protect_by_keychain(
         &self,
         workspace: WorkspaceId,
@@ -229,8 +239,8 @@ impl NodeHandle {
         .await
     }
 
-    /// Creates a workspace like [`Self::create_workspace`], and keeps its recovery code under this device's key until
-    /// [`Self::erase_recovery_code`] is called or the code is replaced.
+    /// Creates a workspace like [`Self::create_workspace`], and keeps its recovery code under this
+    /// device's key until [`Self::erase_recovery_code`] is called or the code is replaced.
     pub async fn create_workspace_keeping_code(
         &self,
         name: String,
@@ -254,7 +264,8 @@ impl NodeHandle {
         self.run_in(workspace, |open| Ok(open.kept_recovery_code())).await
     }
 
-    /// Erases the kept recovery code for good. Call it once the user has confirmed that they have it.
+    /// Erases the kept recovery code for good. Call it once the user has confirmed that they have
+    /// it.
     pub async fn erase_recovery_code(&self, workspace: WorkspaceId) -> Result<(), CommandError> {
         self.run_in(workspace, OpenWorkspace::erase_recovery_code).await
     }
@@ -273,7 +284,8 @@ impl NodeHandle {
         self.run(|actor| actor.remove_outgoing_mails()).await
     }
 
-    /// Checks every signature again, and rebuilds every view from the log. Damaged files in its folders are replaced.
+    /// Checks every signature again, and rebuilds every view from the log. Damaged files in its
+    /// folders are replaced.
     pub async fn verify(&self, workspace: WorkspaceId) -> Result<VerifyReport, CommandError> {
         match self.check_folders(workspace).await {
             Ok(()) | Err(CommandError::ReadOnly(_)) => {}
@@ -292,8 +304,8 @@ impl NodeHandle {
         self.exchange_folders(workspace).await.map(drop)
     }
 
-    /// Stores text that the user has typed and not saved yet, in place of the former text. `text` has the window's own
-    /// format; an empty one removes the stored text.
+    /// Stores text that the user has typed and not saved yet, in place of the former text. `text`
+    /// has the window's own format; an empty one removes the stored text.
     pub async fn store_unsaved_text(
         &self,
         workspace: WorkspaceId,
@@ -314,8 +326,9 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// [`CommandError::Refused`] if an edit doesn't pass the replica's checks, usually because the workspace has
-    /// changed since the changeset was made. A new name of the workspace is also refused if another open workspace has it.
+    /// [`CommandError::Refused`] if an edit doesn't pass the replica's checks, usually because the
+    /// workspace has changed since the changeset was made. A new name of the workspace is also
+    /// refused if another open workspace has it.
     pub async fn commit(
         &self,
         workspace: WorkspaceId,
@@ -336,7 +349,8 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// - [`CommandError::Refused`] as for the intent `AddEvidence`, or `RecordCheck` if the file belongs to a check
+    /// - [`CommandError::Refused`] as for the intent `AddEvidence`, or `RecordCheck` if the file
+    ///   belongs to a check
     /// - [`CommandError::File`] with `TooLarge` or `OverQuota` if the file exceeds a limit
     pub async fn attach(
         &self,
@@ -377,7 +391,8 @@ impl NodeHandle {
 
 /// Content that isn't part of the snapshot.
 impl NodeHandle {
-    /// Returns all answers that were ever given to a question, except those that are withheld from the snapshot `seen`.
+    /// Returns all answers that were ever given to a question, except those that are withheld from
+    /// the snapshot `seen`.
     pub async fn history(
         &self,
         seen: &Workspace,
@@ -407,7 +422,8 @@ impl NodeHandle {
         .await
     }
 
-    /// Returns whether a snapshot showed an old review without its answers, because the log could not be read.
+    /// Returns whether a snapshot showed an old review without its answers, because the log could
+    /// not be read.
     pub async fn has_load_failed(&self) -> bool {
         self.run(|actor| Ok(actor.has_load_failed())).await.unwrap_or(false)
     }
@@ -434,9 +450,10 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// - [`CommandError::Refused`] with `FileUnnamed` if nothing that this device can read refers to the file
-    /// - [`CommandError::File`] with `NotHere` if it hasn't arrived yet, and with `Damaged`, `WrongKey` or `Newer` if
-    ///   it can't be opened
+    /// - [`CommandError::Refused`] with `FileUnnamed` if nothing that this device can read refers
+    ///   to the file
+    /// - [`CommandError::File`] with `NotHere` if it hasn't arrived yet, and with `Damaged`,
+    ///   `WrongKey` or `Newer` if it can't be opened
     pub async fn open_file(
         &self,
         workspace: WorkspaceId,
@@ -471,7 +488,8 @@ impl NodeHandle {
         Ok(ticket)
     }
 
-    /// Makes a ticket for each of `invitations`, in their order. One transaction writes `changeset` and all invitations.
+    /// Makes a ticket for each of `invitations`, in their order. One transaction writes `changeset`
+    /// and all invitations.
     pub async fn make_tickets(
         &self,
         workspace: WorkspaceId,
@@ -486,14 +504,17 @@ impl NodeHandle {
         Ok(tickets)
     }
 
-    /// Opens an invitation, under a name for the person and one for this device. It waits for no other device.
+    /// Opens an invitation, under a name for the person and one for this device. It waits for no
+    /// other device.
     ///
-    /// The workspace is provisional until the admission arrives. Meanwhile every sync asks for it, directly and through a
-    /// shared folder, and [`Self::export_bundle`] writes the request as a file. Opening includes consent to the ticket's relay.
+    /// The workspace is provisional until the admission arrives. Meanwhile every sync asks for it,
+    /// directly and through a shared folder, and [`Self::export_bundle`] writes the request as a
+    /// file. Opening includes consent to the ticket's relay.
     ///
     /// # Errors
     ///
-    /// - [`CommandError::TicketExpired`] if the ticket has expired, unless this device has opened it before
+    /// - [`CommandError::TicketExpired`] if the ticket has expired, unless this device has opened
+    ///   it before
     /// - [`CommandError::Refused`] if `name` is invalid, or this device is or was in the workspace
     pub async fn join(
         &self,
@@ -507,12 +528,14 @@ impl NodeHandle {
         Ok(())
     }
 
-    /// Answers a request file, which names the workspace. The answer is a bundle for [`Self::import_bundle`].
+    /// Answers a request file, which names the workspace. The answer is a bundle for
+    /// [`Self::import_bundle`].
     ///
     /// # Errors
     ///
     /// - [`CommandError::Bundle`] if `bytes` aren't a request file that this version reads
-    /// - [`CommandError::Request`] if the request is turned down, for example because its invitation is unknown here
+    /// - [`CommandError::Request`] if the request is turned down, for example because its
+    ///   invitation is unknown here
     /// - [`CommandError::Refused`] if the user may not admit the device
     pub async fn answer_request_file(
         &self,
@@ -526,11 +549,12 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// - [`CommandError::Restore`] with `WhichOwner` if the request has to name one of the listed owners. Other reasons
-    ///   include a wrong code, a missing copy and an unreachable device
-    /// - [`CommandError::Refused`] if the code was replaced, or this device was removed from the workspace
-    /// - [`CommandError::Bundle`] or [`CommandError::Folder`] if the source can't be opened. A bundle may only lack its
-    ///   passphrase
+    /// - [`CommandError::Restore`] with `WhichOwner` if the request has to name one of the listed
+    ///   owners. Other reasons include a wrong code, a missing copy and an unreachable device
+    /// - [`CommandError::Refused`] if the code was replaced, or this device was removed from the
+    ///   workspace
+    /// - [`CommandError::Bundle`] or [`CommandError::Folder`] if the source can't be opened. A
+    ///   bundle may only lack its passphrase
     /// - for a device as the source, the errors of the network
     pub async fn restore(&self, request: RestoreRequest) -> Result<WorkspaceId, CommandError> {
         if let RestoreSource::DataFolder(path) = &request.source
@@ -557,12 +581,14 @@ impl NodeHandle {
 
 /// Exchange with other devices, over the network or by file.
 impl NodeHandle {
-    /// Sets the switch for direct sync, for all devices. It includes the user's own consent to the relay.
+    /// Sets the switch for direct sync, for all devices. It includes the user's own consent to the
+    /// relay.
     ///
     /// # Errors
     ///
     /// - [`CommandError::Refused`] if it changes the switch and the user is no owner
-    /// - [`CommandError::Network`] if the network doesn't start, in which case the switch is set nevertheless
+    /// - [`CommandError::Network`] if the network doesn't start, in which case the switch is set
+    ///   nevertheless
     pub async fn set_direct_sync(
         &self,
         workspace: WorkspaceId,
@@ -574,7 +600,8 @@ impl NodeHandle {
         .await
     }
 
-    /// Makes all devices stop using the relays that the team has left. It does nothing unless a move is under way.
+    /// Makes all devices stop using the relays that the team has left. It does nothing unless a
+    /// move is under way.
     ///
     /// # Errors
     ///
@@ -590,8 +617,8 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// [`CommandError::NetworkBusy`] if another process runs the workspace's network, and [`CommandError::Network`] if
-    /// it doesn't start.
+    /// [`CommandError::NetworkBusy`] if another process runs the workspace's network, and
+    /// [`CommandError::Network`] if it doesn't start.
     pub async fn go_online(
         &self,
         workspace: WorkspaceId,
@@ -604,7 +631,8 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// [`CommandError::Network`] if the network doesn't start, in which case the answer is stored nevertheless.
+    /// [`CommandError::Network`] if the network doesn't start, in which case the answer is stored
+    /// nevertheless.
     pub async fn set_relay_consent(
         &self,
         workspace: WorkspaceId,
@@ -619,8 +647,8 @@ impl NodeHandle {
         .await
     }
 
-    /// Sets and stores the proxy on the way to relays, for all workspaces and for joining and restoring. `None` leaves
-    /// it to the environment.
+    /// Sets and stores the proxy on the way to relays, for all workspaces and for joining and
+    /// restoring. `None` leaves it to the environment.
     pub async fn set_proxy(&self, proxy: Option<ProxyUrl>) -> Result<(), CommandError> {
         self.run_async(move |actor| Box::pin(actor.set_proxy(proxy))).await
     }
@@ -634,7 +662,8 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// [`CommandError::NetworkOff`] if this process doesn't run the network. The address is remembered nevertheless.
+    /// [`CommandError::NetworkOff`] if this process doesn't run the network. The address is
+    /// remembered nevertheless.
     pub async fn dial(
         &self,
         workspace: WorkspaceId,
@@ -643,12 +672,14 @@ impl NodeHandle {
         self.run_in(workspace, |open| open.dial_address(address)).await
     }
 
-    /// Exchanges with all reachable devices. Returns when nothing is left to exchange, or after `timeout_ms`.
+    /// Exchanges with all reachable devices. Returns when nothing is left to exchange, or after
+    /// `timeout_ms`.
     ///
     /// # Errors
     ///
-    /// [`CommandError::NetworkOff`], [`CommandError::NetworkBusy`] or [`CommandError::Network`] if this process doesn't
-    /// run the network. Reaching no device or running out of time isn't an error: see [`SyncSummary`].
+    /// [`CommandError::NetworkOff`], [`CommandError::NetworkBusy`] or [`CommandError::Network`] if
+    /// this process doesn't run the network. Reaching no device or running out of time isn't an
+    /// error: see [`SyncSummary`].
     pub async fn sync_until_idle(
         &self,
         workspace: WorkspaceId,
@@ -661,8 +692,9 @@ impl NodeHandle {
         .await
     }
 
-    /// Like [`Self::sync_until_idle`], but gives up on absent devices within seconds, or once another has responded.
-    /// Starts the workspace's network if its mode allows that, even in a node that was loaded without networks.
+    /// Like [`Self::sync_until_idle`], but gives up on absent devices within seconds, or once
+    /// another has responded. Starts the workspace's network if its mode allows that, even in a
+    /// node that was loaded without networks.
     ///
     /// # Errors
     ///
@@ -683,8 +715,9 @@ impl NodeHandle {
         .await
     }
 
-    /// Tries the relay of `workspace` with a connection of its own, and publishes the result as its status. This is for a
-    /// process that doesn't run the network. Returns `None` if no relay may be used, in which case nothing is sent.
+    /// Tries the relay of `workspace` with a connection of its own, and publishes the result as its
+    /// status. This is for a process that doesn't run the network. Returns `None` if no relay may
+    /// be used, in which case nothing is sent.
     pub async fn check_relay(
         &self,
         workspace: WorkspaceId,
@@ -699,16 +732,18 @@ impl NodeHandle {
         .await
     }
 
-    /// Reads the folders, and syncs with all reachable devices. Returns `None` if nothing more can be fetched: the
-    /// workspace has no other device, or none was reached and a shared folder was read.
+    /// Reads the folders, and syncs with all reachable devices. Returns `None` if nothing more can
+    /// be fetched: the workspace has no other device, or none was reached and a shared folder was
+    /// read.
     ///
-    /// Call it before removing a member or revoking a device: the removal cuts off that device's log where this
-    /// device's copy ends, so changes that haven't arrived by then may stop counting.
+    /// Call it before removing a member or revoking a device: the removal cuts off that device's
+    /// log where this device's copy ends, so changes that haven't arrived by then may stop
+    /// counting.
     ///
     /// # Errors
     ///
-    /// [`CommandError::Folder`] if no device was reached and the shared folder has a problem. Without a shared folder,
-    /// those of [`Self::sync_until_idle`].
+    /// [`CommandError::Folder`] if no device was reached and the shared folder has a problem.
+    /// Without a shared folder, those of [`Self::sync_until_idle`].
     pub async fn sync_before_removal(
         &self,
         workspace: WorkspaceId,
@@ -733,12 +768,14 @@ impl NodeHandle {
         }
     }
 
-    /// Creates a bundle with the envelopes and files that `recipient` isn't known to have; without one, everything is
-    /// packed. With a `passphrase`, the bundle is encrypted with it instead of for the members' devices.
+    /// Creates a bundle with the envelopes and files that `recipient` isn't known to have; without
+    /// one, everything is packed. With a `passphrase`, the bundle is encrypted with it instead of
+    /// for the members' devices.
     ///
     /// # Errors
     ///
-    /// [`CommandError::Bundle`] with `WeakPassphrase` if the passphrase is shorter than [`Passphrase::SHORTEST`].
+    /// [`CommandError::Bundle`] with `WeakPassphrase` if the passphrase is shorter than
+    /// [`Passphrase::SHORTEST`].
     pub async fn export_bundle(
         &self,
         workspace: WorkspaceId,
@@ -748,8 +785,8 @@ impl NodeHandle {
         self.run_in(workspace, move |open| open.pack_bundle(recipient, passphrase.as_ref())).await
     }
 
-    /// Packs the attachment of an email to `readers`, which only their devices open. It has the whole log without attached
-    /// files; above 10 MB, only what they aren't known to have.
+    /// Packs the attachment of an email to `readers`, which only their devices open. It has the
+    /// whole log without attached files; above 10 MB, only what they aren't known to have.
     pub async fn pack_news(
         &self,
         workspace: WorkspaceId,
@@ -758,8 +795,9 @@ impl NodeHandle {
         self.run_in(workspace, move |open| open.pack_news(&readers)).await
     }
 
-    /// Packs the attachment of an email with the user's answers in `review`, and their evidence up to 10 MB in all. It is a
-    /// request file until this device has received its admission, and then a bundle.
+    /// Packs the attachment of an email with the user's answers in `review`, and their evidence up
+    /// to 10 MB in all. It is a request file until this device has received its admission, and then
+    /// a bundle.
     pub async fn pack_answers(
         &self,
         workspace: WorkspaceId,
@@ -786,8 +824,8 @@ impl NodeHandle {
         self.run_in(workspace, |open| open.note_handouts(handouts)).await
     }
 
-    /// Notes that a bundle was written to disk. From then on its [`submissions`](ExportedFile::submissions) count as
-    /// sent.
+    /// Notes that a bundle was written to disk. From then on its
+    /// [`submissions`](ExportedFile::submissions) count as sent.
     pub async fn note_bundle_saved(
         &self,
         workspace: WorkspaceId,
@@ -796,13 +834,15 @@ impl NodeHandle {
         self.run_in(workspace, move |open| open.note_bundle_saved(&submissions)).await
     }
 
-    /// Imports a bundle, or previews the import. The bundle's unencrypted header names the workspace.
+    /// Imports a bundle, or previews the import. The bundle's unencrypted header names the
+    /// workspace.
     ///
     /// # Errors
     ///
-    /// - [`CommandError::Bundle`] if it can't be opened, or doesn't admit a device that asked to join. After
-    ///   `NeedsPassphrase` or `WrongPassphrase`, ask the user and call again
-    /// - [`CommandError::NoWorkspace`] if this device has neither the workspace nor an invitation to it
+    /// - [`CommandError::Bundle`] if it can't be opened, or doesn't admit a device that asked to
+    ///   join. After `NeedsPassphrase` or `WrongPassphrase`, ask the user and call again
+    /// - [`CommandError::NoWorkspace`] if this device has neither the workspace nor an invitation
+    ///   to it
     ///
     /// Invalid records in an intact bundle aren't an error. The summary reports them.
     pub async fn import_bundle(

@@ -1,5 +1,5 @@
-//! Values that this device keeps beside the log of a workspace, such as the network mode and addresses. They are
-//! encrypted, because they tell where members’ devices are.
+//! Values that this device keeps beside the log of a workspace, such as the network mode and
+//! addresses. They are encrypted, because they tell where members’ devices are.
 
 use std::io;
 

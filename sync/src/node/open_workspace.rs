@@ -1,8 +1,10 @@
-//! One open workspace: its replica, attached files and connections, and what other devices are known to have.
+//! One open workspace: its replica, attached files and connections, and what other devices are
+//! known to have.
 //!
-//! An *endpoint* (`[u8; 32]`) is a device's network key. A *link* is an open connection. *Local values* are stored
-//! beside the log and never leave this device. Methods that change something only set `has_changed`;
-//! [`OpenWorkspace::process_changes`] then updates the snapshot and the published state.
+//! An *endpoint* (`[u8; 32]`) is a device's network key. A *link* is an open connection. *Local
+//! values* are stored beside the log and never leave this device. Methods that change something
+//! only set `has_changed`; [`OpenWorkspace::process_changes`] then updates the snapshot and the
+//! published state.
 
 mod addresses;
 mod attachments;
@@ -100,8 +102,8 @@ const SAVE_INTERVAL: Duration = Duration::from_secs(10);
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct LastSeen {
     at: Timestamp,
-    /// Total number of envelopes here at that time, if the peer had all of them; otherwise 0. The peer is up to date
-    /// while this equals the current total.
+    /// Total number of envelopes here at that time, if the peer had all of them; otherwise 0. The
+    /// peer is up to date while this equals the current total.
     complete_count: u64,
     /// Number of envelopes written by this device that the peer had.
     own_envelopes: u64,
@@ -137,7 +139,8 @@ pub(super) struct OpenWorkspace {
     /// Whether something may have changed that isn't processed yet.
     has_changed: bool,
     pub(super) pending_replies: PendingReplies,
-    /// Endpoints that the user named by address. If there are any, `muster sync` waits for no others to (re)connect.
+    /// Endpoints that the user named by address. If there are any, `muster sync` waits for no
+    /// others to (re)connect.
     requested_devices: BTreeSet<[u8; 32]>,
     pub(super) workspace: Arc<Workspace>,
     /// Replica revision that `workspace` was built from.
@@ -156,9 +159,11 @@ pub(super) struct OpenWorkspace {
     own_receipt: Option<Box<receipts::OwnReceipt>>,
     folders: Vec<Folder>,
     join_progress: joining::JoinProgress,
-    /// Join request that is sent before the first connection to each device, which may not know of this one yet.
+    /// Join request that is sent before the first connection to each device, which may not know of
+    /// this one yet.
     introduction: Option<JoinRequest>,
-    /// Latest reason for which each peer refused or closed a connection, by endpoint. Routine reasons are left out.
+    /// Latest reason for which each peer refused or closed a connection, by endpoint. Routine
+    /// reasons are left out.
     disconnects: BTreeMap<[u8; 32], DisconnectReason>,
     email_addresses: BTreeMap<String, String>,
     /// As of `workspace`.
@@ -341,7 +346,8 @@ impl OpenWorkspace {
         written
     }
 
-    /// Puts the unsent edits into envelopes. After a failure they stay on disk, and are still counted as only here.
+    /// Puts the unsent edits into envelopes. After a failure they stay on disk, and are still
+    /// counted as only here.
     pub(super) fn seal_unsent_edits(&mut self) {
         if self.replica.unsent_edits() == 0 || self.read_only.is_some() {
             return;
@@ -353,8 +359,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Seals the unsent edits unless the key file alone opens them. So the recovery code restores everything from a copy
-    /// of a closed data folder.
+    /// Seals the unsent edits unless the key file alone opens them. So the recovery code restores
+    /// everything from a copy of a closed data folder.
     pub(super) fn seal_if_key_is_protected(&mut self) {
         if self.replica.unsent_edits() > 0 && Identity::load(&self.dir.key_path()).is_err() {
             self.seal_unsent_edits();
@@ -367,8 +373,8 @@ impl OpenWorkspace {
         local_values::write_value(&mut self.replica, INTRODUCTION, &self.introduction)
     }
 
-    /// Records the progress of all connected devices again. `note_progress` skips a peer that isn't known as a member's
-    /// device, and envelopes that just arrived may have made it known.
+    /// Records the progress of all connected devices again. `note_progress` skips a peer that isn't
+    /// known as a member's device, and envelopes that just arrived may have made it known.
     fn refresh_progress(&mut self) {
         let index = self.replica.index();
         let links = self.links.values();
@@ -405,13 +411,15 @@ impl OpenWorkspace {
         Ok(report)
     }
 
-    /// Returns whether this device was removed from the workspace, by the log or by the report of another device.
+    /// Returns whether this device was removed from the workspace, by the log or by the report of
+    /// another device.
     pub(super) fn is_removed(&self) -> bool {
         self.replica.is_device_removed()
             || self.disconnects.values().any(|reason| *reason == DisconnectReason::Removed)
     }
 
-    /// Reads the local values about consent, folders, peers and exports, which another process may change.
+    /// Reads the local values about consent, folders, peers and exports, which another process may
+    /// change.
     fn read_shared_values(&mut self) -> Result<(), CommandError> {
         // While this process has connections, it knows more of them than is stored.
         if self.links.is_empty() {
@@ -426,8 +434,8 @@ impl OpenWorkspace {
         self.read_folders()
     }
 
-    /// Reads envelopes that another process on this data directory wrote, and applies the network settings that it
-    /// changed.
+    /// Reads envelopes that another process on this data directory wrote, and applies the network
+    /// settings that it changed.
     pub(super) async fn read_external_changes(&mut self) {
         let refreshed = match self.replica.has_external_changes() {
             Ok(false) => return,
@@ -481,7 +489,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Builds the state to publish: the snapshot, with the status of the network, the peers and the files.
+    /// Builds the state to publish: the snapshot, with the status of the network, the peers and the
+    /// files.
     fn current_state(&self) -> SyncedWorkspace {
         let me = self.replica.identity().device_id();
         let own_envelopes = self.replica.own_envelopes();
@@ -492,8 +501,8 @@ impl OpenWorkspace {
                 peers.insert(card.device, self.peer_device(member.id, card.device, &card.endpoint));
             }
         }
-        // Envelopes that no other device has: as many as the most up-to-date peer lacks, or all if none was ever
-        // reached.
+        // Envelopes that no other device has: as many as the most up-to-date peer lacks, or all if
+        // none was ever reached.
         let reached = peers.values().filter(|it| it.last_seen.is_some());
         let only_here = reached
             .map(|it| it.lacks)
@@ -533,7 +542,8 @@ impl OpenWorkspace {
         SyncedWorkspace { workspace: self.visible(), sync }
     }
 
-    /// Returns the part of the snapshot that the user may see. It keeps its pointer while the snapshot is unchanged.
+    /// Returns the part of the snapshot that the user may see. It keeps its pointer while the
+    /// snapshot is unchanged.
     fn visible(&self) -> Visible {
         let published = &self.synced.workspace;
         if Arc::ptr_eq(published.unredacted(), &self.workspace) {

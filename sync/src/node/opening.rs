@@ -1,4 +1,5 @@
-//! Opening of workspaces from their folders, with repair of damaged logs and merging of conflict copies.
+//! Opening of workspaces from their folders, with repair of damaged logs and merging of conflict
+//! copies.
 
 use std::sync::Arc;
 
@@ -93,7 +94,8 @@ fn document_storage(dir: &WorkspaceDir) -> DocumentStorage {
     }
 }
 
-/// Merges the conflict copies of the log and puts them aside. Returns a notice for the user if they held anything new.
+/// Merges the conflict copies of the log and puts them aside. Returns a notice for the user if they
+/// held anything new.
 fn merge_conflict_copies(
     dir: &WorkspaceDir,
     replica: &mut Replica,
@@ -115,8 +117,8 @@ fn merge_conflict_copies(
     }))
 }
 
-/// Replaces a damaged log by one with its readable records, and returns a notice for the user. The damaged file is
-/// moved aside, never deleted.
+/// Replaces a damaged log by one with its readable records, and returns a notice for the user. The
+/// damaged file is moved aside, never deleted.
 fn repair_log(dir: &WorkspaceDir) -> Result<String, CommandError> {
     if !dir.log_path().exists() {
         drop(SqliteStore::open(&dir.log_path())?);
@@ -139,10 +141,11 @@ fn repair_log(dir: &WorkspaceDir) -> Result<String, CommandError> {
     ))
 }
 
-/// Opens the workspace in `dir`, whose key file the keychain no longer opens, with the new keys in `identity`.
+/// Opens the workspace in `dir`, whose key file the keychain no longer opens, with the new keys in
+/// `identity`.
 ///
-/// All envelopes and attached files stay. The old log and key file are put aside, and local settings begin again. The
-/// key file changes last, so that an interrupted call can be repeated.
+/// All envelopes and attached files stay. The old log and key file are put aside, and local
+/// settings begin again. The key file changes last, so that an interrupted call can be repeated.
 pub(super) fn replace_locked_key(
     dir: &WorkspaceDir,
     identity: Identity,
@@ -158,8 +161,8 @@ pub(super) fn replace_locked_key(
     open_workspace(dir, identity)
 }
 
-/// Creates the folder of a new or joined workspace, with its first records. The folder is prepared under another name
-/// and then renamed, so it is never incomplete.
+/// Creates the folder of a new or joined workspace, with its first records. The folder is prepared
+/// under another name and then renamed, so it is never incomplete.
 pub(super) fn create_workspace(
     dir: &WorkspaceDir,
     identity: Identity,
@@ -175,8 +178,8 @@ pub(super) fn create_workspace(
     identity.save(&new.key_path())?;
     let log = SqliteStore::open(&new.log_path())?;
     log.with_local_key(identity.local_key()).append_envelopes(first)?;
-    // Checked again, because another process may have created the workspace meanwhile. A folder without a log and a key
-    // is a leftover of a removed workspace, and would block the rename.
+    // Checked again, because another process may have created the workspace meanwhile. A folder
+    // without a log and a key is a leftover of a removed workspace, and would block the rename.
     if !dir.exists() {
         dir.delete_folder().map_err(unusable)?;
     }

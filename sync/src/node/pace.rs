@@ -14,12 +14,15 @@ use tokio::{
 
 /// Time between two rounds while something is under way.
 const QUICK_INTERVAL: Duration = Duration::from_millis(200);
-/// Time between two rounds otherwise. Some systems report a change late or never, for example on a network drive.
+/// Time between two rounds otherwise. Some systems report a change late or never, for example on a
+/// network drive.
 pub(super) const SLOW_INTERVAL: Duration = Duration::from_secs(5);
-/// Time for which rounds stay quick. A file changes a moment before its transaction ends, or its lock is released.
+/// Time for which rounds stay quick. A file changes a moment before its transaction ends, or its
+/// lock is released.
 const QUICK_TIME: Duration = Duration::from_secs(3);
 
-/// Paces a loop: its rounds are quick at first and after each change in the data folder, and rare otherwise.
+/// Paces a loop: its rounds are quick at first and after each change in the data folder, and rare
+/// otherwise.
 #[derive(Debug)]
 pub struct Pace {
     data_dir: PathBuf,
@@ -57,7 +60,8 @@ impl Pace {
         self.quick_until = Instant::now() + QUICK_TIME;
     }
 
-    /// Waits until the next round is due. It can be cancelled and called again without losing a change.
+    /// Waits until the next round is due. It can be cancelled and called again without losing a
+    /// change.
     pub async fn next_round(&mut self) {
         if self.last_round >= self.quick_until {
             match self.watch {

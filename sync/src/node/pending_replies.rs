@@ -1,8 +1,8 @@
 //! Replies that wait until nothing is left to exchange, or until this device is admitted.
 //!
-//! The protocol has no final message, so the end of `muster sync` is inferred: no further device is expected, every
-//! connection is idle, and nothing has happened for a short while. `IdleWait::is_complete` has the exact rule. All
-//! times are measured from the start of the node.
+//! The protocol has no final message, so the end of `muster sync` is inferred: no further device is
+//! expected, every connection is idle, and nothing has happened for a short while.
+//! `IdleWait::is_complete` has the exact rule. All times are measured from the start of the node.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -16,8 +16,9 @@ pub(super) type ReplySender<T> = oneshot::Sender<Result<T, CommandError>>;
 
 /// Time after which a silent device isn't waited for any more, even on a slow connection.
 const MAX_SILENCE: Duration = Duration::from_secs(4);
-/// Idle time after which an exchange counts as finished; `IDLE_ROUND_TRIPS` round trips are added. The wait is needed
-/// because a peer may react to envelopes with its own, such as keys after a reveal.
+/// Idle time after which an exchange counts as finished; `IDLE_ROUND_TRIPS` round trips are added.
+/// The wait is needed because a peer may react to envelopes with its own, such as keys after a
+/// reveal.
 const IDLE_TIME: Duration = Duration::from_millis(250);
 const IDLE_ROUND_TRIPS: u32 = 2;
 
@@ -34,8 +35,8 @@ pub(super) struct PendingReplies {
     admission_waits: Vec<AdmissionWait>,
     /// Time and counts of the latest transfers while no `IdleWait` existed.
     ///
-    /// Connections start syncing as soon as the network is up, possibly just before the sync command arrives. The
-    /// command's summary should include those transfers.
+    /// Connections start syncing as soon as the network is up, possibly just before the sync
+    /// command arrives. The command's summary should include those transfers.
     recent_transfer: Option<(Duration, SyncSummary)>,
 }
 
@@ -44,7 +45,8 @@ pub(super) struct PendingReplies {
 pub(super) enum PeerSearch {
     /// Pending dials are waited for too.
     AtLeast(Duration),
-    /// The search ends with the first device, which has the changes of those that are connected to it.
+    /// The search ends with the first device, which has the changes of those that are connected to
+    /// it.
     AtMost(Duration),
 }
 
@@ -70,8 +72,9 @@ struct AdmissionWait {
     reply_sender: ReplySender<WorkspaceId>,
     max_silence: Duration,
     deadline: Duration,
-    /// Whether a connection ended in the middle of an exchange, and none has taken its place yet. That happens without
-    /// any fault: both devices dial each other after the admission, and one connection is closed.
+    /// Whether a connection ended in the middle of an exchange, and none has taken its place yet.
+    /// That happens without any fault: both devices dial each other after the admission, and one
+    /// connection is closed.
     is_cut_off: bool,
 }
 
@@ -85,9 +88,11 @@ pub(super) struct SyncProgress {
     pub(super) peer_lacks_file: bool,
     /// Whether any device is connected.
     pub(super) is_connected: bool,
-    /// Whether a further device is likely to connect soon. After the first device, only those are waited for.
+    /// Whether a further device is likely to connect soon. After the first device, only those are
+    /// waited for.
     pub(super) expects_connection: bool,
-    /// Whether any dial is still pending, however long it has taken. While no device was reached, these are waited for.
+    /// Whether any dial is still pending, however long it has taken. While no device was reached,
+    /// these are waited for.
     pub(super) has_pending_dials: bool,
     /// Whether this device was admitted and can show something.
     pub(super) is_admitted: bool,
@@ -124,8 +129,8 @@ impl PendingReplies {
         });
     }
 
-    /// Waits until this device is admitted and has everything. Gives up when nothing arrives for `max_silence`: the first
-    /// exchange of a large workspace may take minutes.
+    /// Waits until this device is admitted and has everything. Gives up when nothing arrives for
+    /// `max_silence`: the first exchange of a large workspace may take minutes.
     pub(super) fn wait_for_admission(
         &mut self,
         reply_sender: ReplySender<WorkspaceId>,
@@ -171,7 +176,8 @@ impl PendingReplies {
         }
     }
 
-    /// Notes that the connection to a device broke during an exchange. Replies wait until it is reached again.
+    /// Notes that the connection to a device broke during an exchange. Replies wait until it is
+    /// reached again.
     pub(super) fn note_interruption(&mut self, device: DeviceId) {
         for wait in &mut self.idle_waits {
             wait.interrupted.insert(device);
@@ -188,7 +194,8 @@ impl PendingReplies {
     /// Notes that a round finished, or that a peer rejected this device.
     pub(super) fn note_round_end(&mut self, now: Duration) {
         for wait in &mut self.idle_waits {
-            // Only the first round counts as activity. Periodic later rounds must not prolong the wait.
+            // Only the first round counts as activity. Periodic later rounds must not prolong the
+            // wait.
             if !wait.round_finished {
                 wait.last_activity = now;
             }
@@ -209,8 +216,8 @@ impl PendingReplies {
         !self.idle_waits.is_empty() || !self.admission_waits.is_empty()
     }
 
-    /// Returns the time until the next waiting sync command has been without activity for [`idle_period`]; `None` if
-    /// there is no such moment in the future.
+    /// Returns the time until the next waiting sync command has been without activity for
+    /// [`idle_period`]; `None` if there is no such moment in the future.
     pub(super) fn time_until_idle(&self, now: Duration, round_trip: Duration) -> Option<Duration> {
         let quiet = idle_period(round_trip);
         let due = self.idle_waits.iter().map(|it| it.last_activity.saturating_add(quiet));
@@ -258,7 +265,8 @@ impl IdleWait {
                 elapsed >= time || progress.is_connected || have_all_responded
             }
         };
-        // If a device was reached but no round has finished yet, the connection may be slow: wait up to `MAX_SILENCE`.
+        // If a device was reached but no round has finished yet, the connection may be slow: wait
+        // up to `MAX_SILENCE`.
         let round_wait_done =
             self.round_finished || self.reached.is_empty() || silence >= MAX_SILENCE;
         // A peer that got new answers may take a while until it requests each of their files.

@@ -48,7 +48,8 @@ pub struct NodeState {
     pub workspaces: BTreeMap<WorkspaceId, Arc<SyncedWorkspace>>,
     /// Workspaces that failed to open: they are damaged, or locked with a passphrase.
     pub unopened: Vec<UnopenedWorkspace>,
-    /// Folders of workspaces in a format that this program can't read, as found at the start. The node never opens or changes them.
+    /// Folders of workspaces in a format that this program can't read, as found at the start. The
+    /// node never opens or changes them.
     pub other_formats: Vec<(PathBuf, OtherFormat)>,
     /// The user's setting for the proxy on the way to relays; `None` leaves it to the environment.
     pub proxy: Option<ProxyUrl>,
@@ -72,7 +73,8 @@ pub struct JoinStatus {
     pub is_in_folder: bool,
     /// Name of the facilitator who has the latest submission.
     pub keeper: Option<String>,
-    /// Whether the submitted answers have attached files. No connection carries those before the admission.
+    /// Whether the submitted answers have attached files. No connection carries those before the
+    /// admission.
     pub has_files: bool,
     /// Reason why a member's device refused it, in English. Another member may still admit it.
     pub refusal: Option<String>,
@@ -103,7 +105,8 @@ pub struct UnopenedWorkspace {
     pub sentence: String,
     /// Id of the workspace if it is merely locked with a passphrase; `None` if it is damaged.
     pub locked: Option<WorkspaceId>,
-    /// Whether it is locked with a passphrase that the system's keychain holds, and the user doesn't know.
+    /// Whether it is locked with a passphrase that the system's keychain holds, and the user
+    /// doesn't know.
     pub needs_keychain: bool,
 }
 
@@ -156,14 +159,16 @@ impl SyncedWorkspace {
         questions
     }
 
-    /// Returns the question about the team's new relay, if the team has moved and the user hasn't answered it.
+    /// Returns the question about the team's new relay, if the team has moved and the user hasn't
+    /// answered it.
     pub fn move_question(&self) -> Option<SyncQuestion> {
         let question =
             self.sync_questions().into_iter().find(|it| matches!(it, SyncQuestion::Relay(_)));
         question.filter(|_| self.sync.switches.relay_move.is_some())
     }
 
-    /// Returns the workspace with the names that members have in `review` (see [`muster_model::snapshot::Workspace::with_names_of`]).
+    /// Returns the workspace with the names that members have in `review` (see
+    /// [`muster_model::snapshot::Workspace::with_names_of`]).
     pub fn with_names_of(self: Arc<Self>, review: &Review) -> Arc<Self> {
         match self.workspace.with_names_of(review) {
             Some(renamed) => Arc::new(Self {
@@ -174,20 +179,22 @@ impl SyncedWorkspace {
         }
     }
 
-    /// Returns the workspace with the reviews that the user has decided to read early (see [`Visible::read_early`]).
+    /// Returns the workspace with the reviews that the user has decided to read early (see
+    /// [`Visible::read_early`]).
     pub fn read_early(&self, is_chosen: impl Fn(ReviewId) -> bool) -> Arc<Self> {
         Arc::new(Self { workspace: self.workspace.read_early(is_chosen), sync: self.sync.clone() })
     }
 
-    /// Returns a device that reported that this one was removed from the workspace, over the network or by a bundle.
+    /// Returns a device that reported that this one was removed from the workspace, over the
+    /// network or by a bundle.
     pub fn removal_reporter(&self) -> Option<DeviceId> {
         let removed = Some(DisconnectReason::Removed);
         let mut peers = self.sync.peers.iter();
         peers.find(|(_, it)| it.last_disconnect == removed).map(|(device, _)| *device)
     }
 
-    /// Returns whether nothing changed since `previous`. Snapshots are compared by pointer: a deep comparison would compute
-    /// values that aren't needed.
+    /// Returns whether nothing changed since `previous`. Snapshots are compared by pointer: a deep
+    /// comparison would compute values that aren't needed.
     pub(super) fn is_same(&self, previous: &Self) -> bool {
         Arc::ptr_eq(&self.workspace, &previous.workspace) && self.sync == previous.sync
     }
@@ -231,17 +238,20 @@ pub enum SyncQuestion {
     Relay(RelayOperator),
 }
 
-/// Synchronisation state of a workspace. Derived from what peers reported, never from the absence of errors.
+/// Synchronisation state of a workspace. Derived from what peers reported, never from the absence
+/// of errors.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SyncState {
     pub switches: SyncSwitches,
     /// Set until the admission of this device arrives.
     pub joining: Option<JoinStatus>,
-    /// The mode of this device in this run. It follows from the switches, the user's consent and the options.
+    /// The mode of this device in this run. It follows from the switches, the user's consent and
+    /// the options.
     pub mode: NetworkMode,
     /// The relay of [`NetworkMode::Relay`].
     pub relay: Option<Relay>,
-    /// State of the connection to the relay. In a mode with a relay, this device is online only while it is connected.
+    /// State of the connection to the relay. In a mode with a relay, this device is online only
+    /// while it is connected.
     pub relay_status: RelayStatus,
     /// Address of this device while it is online.
     pub address: Option<DeviceAddress>,
@@ -249,7 +259,8 @@ pub struct SyncState {
     pub peers: BTreeMap<DeviceId, PeerDevice>,
     /// Files that answers refer to.
     pub files: Arc<BTreeMap<FileId, FileAvailability>>,
-    /// Devices, this one included, that lack an attached file which they can open and another device has.
+    /// Devices, this one included, that lack an attached file which they can open and another
+    /// device has.
     pub lacking_files: BTreeSet<DeviceId>,
     /// Shared folders and backups, in the order in which they were added.
     pub folders: Vec<FolderStatus>,
@@ -261,7 +272,8 @@ pub struct SyncState {
     pub safety: SafetyState,
     /// Orders of other devices to erase content that this device's backups still have.
     pub pending_erasures: Vec<PendingErasure>,
-    /// Whereabouts of the user's submissions in open reviews, and of late ones that can still be accepted.
+    /// Whereabouts of the user's submissions in open reviews, and of late ones that can still be
+    /// accepted.
     pub deliveries: BTreeMap<ReviewId, Delivery>,
     /// Devices that ask to join, and whose answers are on this device.
     pub waiting_replies: Vec<DeviceId>,
@@ -273,7 +285,8 @@ pub struct SyncState {
     pub network_problem: Option<String>,
     /// Whether another computer has been online with this device's key in the last minutes.
     pub is_copy_online: bool,
-    /// Email addresses by name that only this device keeps: those of people whom it has invited, and its inviter's.
+    /// Email addresses by name that only this device keeps: those of people whom it has invited,
+    /// and its inviter's.
     pub email_addresses: BTreeMap<String, String>,
     /// The progress of asking people. It is empty for members who aren't facilitators.
     pub contact_log: Arc<ContactLog>,
@@ -282,11 +295,13 @@ pub struct SyncState {
     pub folder_totals: FolderSummary,
 }
 
-/// Invitations and pages that the user got from this device to pass on. No other device knows of them.
+/// Invitations and pages that the user got from this device to pass on. No other device knows of
+/// them.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Handouts {
-    /// The time at which the user last got each invitation; `None` if it was made, and not yet written, copied or saved.
+    /// The time at which the user last got each invitation; `None` if it was made, and not yet
+    /// written, copied or saved.
     pub invitations: BTreeMap<InviteId, Option<Timestamp>>,
     /// The finished reviews of which a page was saved.
     pub shared_reviews: BTreeSet<ReviewId>,
@@ -309,7 +324,8 @@ impl Handouts {
 }
 
 impl SyncState {
-    /// Returns the number of answers that wait on a device of `member`, if they have sent none in `review`.
+    /// Returns the number of answers that wait on a device of `member`, if they have sent none in
+    /// `review`.
     pub fn unsent_count(&self, review: &Review, member: MemberId) -> usize {
         if review.state == ReviewState::Closed
             || review.lanes.get(&member).is_some_and(|it| it.submitted.is_some())
@@ -320,12 +336,14 @@ impl SyncState {
         devices.filter_map(|it| it.unsent.get(&review.id).copied()).max().unwrap_or(0)
     }
 
-    /// Returns whether so many envelopes are [incoming](Self::incoming) that the user should see the progress.
+    /// Returns whether so many envelopes are [incoming](Self::incoming) that the user should see
+    /// the progress.
     pub fn is_catching_up(&self) -> bool {
         self.incoming >= 500
     }
 
-    /// Returns whether changes leave this device without the user: a shared folder works, or the network is on.
+    /// Returns whether changes leave this device without the user: a shared folder works, or the
+    /// network is on.
     pub fn has_automatic_way(&self) -> bool {
         let works = |it: &FolderStatus| it.kind == FolderKind::Shared && it.problem.is_none();
         self.mode != NetworkMode::Off || self.folders.iter().any(works)
@@ -349,7 +367,8 @@ impl SyncState {
         }
     }
 
-    /// Returns whether a running Muster has anything to do: the network is on, or there is a shared folder.
+    /// Returns whether a running Muster has anything to do: the network is on, or there is a shared
+    /// folder.
     pub fn can_be_served(&self) -> bool {
         self.mode != NetworkMode::Off || self.folders.iter().any(|it| it.kind == FolderKind::Shared)
     }
@@ -360,7 +379,8 @@ impl SyncState {
     }
 }
 
-/// State of the way to other devices over the network. It says nothing about whether they are online.
+/// State of the way to other devices over the network. It says nothing about whether they are
+/// online.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Route {
     /// The relay is connected, or the mode needs none.
@@ -379,8 +399,8 @@ pub struct FolderStatus {
     /// Reason why the last attempt to read or write it failed.
     pub problem: Option<FolderProblem>,
     pub notice: Option<FolderNotice>,
-    /// Whether it held, when it was last read, all that this device has to put there now. A stick that is unplugged
-    /// stays current until the next change.
+    /// Whether it held, when it was last read, all that this device has to put there now. A stick
+    /// that is unplugged stays current until the next change.
     pub is_current: bool,
     /// Whether it lacks changes of colleagues that this device has, and leaves to them to write.
     pub awaits_colleagues: bool,
@@ -399,10 +419,12 @@ pub struct FolderStatus {
 pub struct SafetyState {
     /// Protection of the key file, as it is on disk now.
     pub key: KeyProtection,
-    /// Whether the current recovery code is stored here, because the user hasn't written it down yet.
+    /// Whether the current recovery code is stored here, because the user hasn't written it down
+    /// yet.
     pub keeps_recovery_code: bool,
     pub code_access: CodeAccess,
-    /// Reviews with answers that the recovery code doesn't open, so that no backup brings them back.
+    /// Reviews with answers that the recovery code doesn't open, so that no backup brings them
+    /// back.
     pub closed_to_code: BTreeSet<ReviewId>,
     /// Steps that were taken on this device.
     pub steps_taken: BTreeSet<SafetyStep>,
@@ -417,7 +439,8 @@ pub enum SafetyStep {
     Code,
     /// The command line explains how to set a backup folder.
     Advice,
-    /// The key has moved into the keychain. Any protection that the user chooses, even none, counts as this step.
+    /// The key has moved into the keychain. Any protection that the user chooses, even none, counts
+    /// as this step.
     KeyProtection,
 }
 
@@ -440,7 +463,8 @@ pub struct PeerDevice {
     pub was_connected: bool,
     /// Time of the last connection, or the time that its newest receipt claims if that is later.
     pub last_seen: Option<Timestamp>,
-    /// Whether it has all changes that this device has, and those of the user's attached files that it can open.
+    /// Whether it has all changes that this device has, and those of the user's attached files that
+    /// it can open.
     pub has_everything: bool,
     /// Whether its newest receipt lists more changes than this device has.
     pub has_more: bool,
@@ -448,17 +472,18 @@ pub struct PeerDevice {
     pub fingerprints: Fingerprints,
     /// Number of envelopes written by this device that the peer lacks, as far as known.
     pub lacks: usize,
-    /// Whether it is known to have the key that replaced an earlier one after a removal. Until it has, a removed
-    /// member with access to the shared folder can read what it writes.
+    /// Whether it is known to have the key that replaced an earlier one after a removal. Until it
+    /// has, a removed member with access to the shared folder can read what it writes.
     pub has_current_key: bool,
     /// The number of answers that its user hasn't sent, by review.
     pub unsent: BTreeMap<ReviewId, usize>,
     /// Transport while it is connected.
     pub transport: Option<Transport>,
-    /// Set if it wrote another format at the last contact. The older of the two devices receives nothing until it is updated.
+    /// Set if it wrote another format at the last contact. The older of the two devices receives
+    /// nothing until it is updated.
     pub other_format: Option<OtherFormat>,
-    /// Reason that the peer gave when it last refused or closed a connection, unless that was routine (leaving, or
-    /// replacing a duplicate link). Cleared by the next finished sync round.
+    /// Reason that the peer gave when it last refused or closed a connection, unless that was
+    /// routine (leaving, or replacing a duplicate link). Cleared by the next finished sync round.
     pub last_disconnect: Option<DisconnectReason>,
 }
 

@@ -16,7 +16,8 @@ use crate::store::{self, SalvagedLog, disk, folder};
 
 /// Beginning of the name that a conflict copy gets once it is merged.
 const MERGED: &str = "merged-";
-/// Time for which outgoing mails are kept. They can't be sealed, because a mail program has to read them.
+/// Time for which outgoing mails are kept. They can't be sealed, because a mail program has to read
+/// them.
 const OUTGOING_MAIL_LIFETIME: Duration = Duration::from_hours(1);
 
 /// The folder of one workspace, named after it.
@@ -37,7 +38,8 @@ impl WorkspaceDir {
         Self { folder: self.folder.with_extension("new"), ..self.clone() }
     }
 
-    /// Returns every folder that holds a workspace, in the order of their names. A missing data directory has none.
+    /// Returns every folder that holds a workspace, in the order of their names. A missing data
+    /// directory has none.
     pub(super) fn list_all(data_dir: &Path) -> io::Result<Vec<Self>> {
         let mut dirs = Vec::new();
         for entry in folder::list_entries(&data_dir.join("workspaces"))? {
@@ -59,7 +61,8 @@ impl WorkspaceDir {
         store::find_other_format(&self.log_path())
     }
 
-    /// Returns the workspaces in `path`: a data directory, its folder `workspaces`, or the folder of one workspace.
+    /// Returns the workspaces in `path`: a data directory, its folder `workspaces`, or the folder
+    /// of one workspace.
     pub(super) fn find_all_in(path: &Path) -> io::Result<Vec<Self>> {
         let inner = folder::list_entries(path)?.into_iter().map(|it| it.path());
         let mut dirs = Self::list_all(path)?;
@@ -78,13 +81,14 @@ impl WorkspaceDir {
         Ok(entries.iter().map(fs::DirEntry::path).collect())
     }
 
-    /// Returns the records of the log and of all its copies. Only for a folder that this process doesn't have open.
+    /// Returns the records of the log and of all its copies. Only for a folder that this process
+    /// doesn't have open.
     pub(super) fn read_all_logs(&self) -> io::Result<SalvagedLog> {
         store::read_log_files(&self.files_of_logs()?)
     }
 
-    /// Returns the *conflict copies*: files such as `log (conflicted copy).sqlite`, which a cloud service leaves when
-    /// two computers changed the log. Each service names them differently.
+    /// Returns the *conflict copies*: files such as `log (conflicted copy).sqlite`, which a cloud
+    /// service leaves when two computers changed the log. Each service names them differently.
     pub(super) fn conflict_copies(&self) -> io::Result<Vec<PathBuf>> {
         let is_own = |name: &str| {
             name.strip_prefix("log.sqlite").is_some_and(|rest| {
@@ -113,10 +117,11 @@ impl WorkspaceDir {
         self.workspace
     }
 
-    /// Moves the data directory's `frameworks` folder into this workspace, if this is the only workspace.
+    /// Moves the data directory's `frameworks` folder into this workspace, if this is the only
+    /// workspace.
     ///
-    /// That folder holds frameworks that the user imported before any workspace existed. After the move they are
-    /// deleted with the workspace, and don't appear in later ones.
+    /// That folder holds frameworks that the user imported before any workspace existed. After the
+    /// move they are deleted with the workspace, and don't appear in later ones.
     pub(super) fn take_over_imported_frameworks(&self) -> io::Result<()> {
         // This folder is `workspaces/ID` in the data directory.
         let Some(data_dir) = self.folder.ancestors().nth(2) else { return Ok(()) };
@@ -129,16 +134,16 @@ impl WorkspaceDir {
         Ok(())
     }
 
-    /// Deletes the folder. The log goes first: if Windows refuses that, because another process has it open, the
-    /// workspace is still whole.
+    /// Deletes the folder. The log goes first: if Windows refuses that, because another process has
+    /// it open, the workspace is still whole.
     pub(super) fn delete_folder(&self) -> io::Result<()> {
         folder::remove_if_exists(&self.log_path())?;
         fs::remove_dir_all(&self.folder).or_else(folder::ignore_missing)
     }
 
-    /// Removes files beside the log that may still contain erased content: logs that were put aside,
-    /// files that an interrupted process was writing, and requests to guests, which quote their earlier answers.
-    /// Tries all of them, and returns the failures.
+    /// Removes files beside the log that may still contain erased content: logs that were put
+    /// aside, files that an interrupted process was writing, and requests to guests, which quote
+    /// their earlier answers. Tries all of them, and returns the failures.
     pub(super) fn remove_copies(&self) -> Vec<UnfinishedStep> {
         const PREFIXES: [&str; 4] =
             [MERGED, "log.sqlite.damaged-", "log.sqlite.new-", "draft.new-"];
@@ -168,7 +173,8 @@ impl WorkspaceDir {
         fs::remove_dir_all(self.folder.join(super::REQUESTS_FOLDER)).or_else(folder::ignore_missing)
     }
 
-    /// Removes the outgoing mails once their time is over. A clock that was set back doesn't prolong it.
+    /// Removes the outgoing mails once their time is over. A clock that was set back doesn't
+    /// prolong it.
     pub(super) fn remove_old_outgoing_mails(&self, now: Timestamp) -> io::Result<()> {
         let Ok(data) = fs::metadata(self.folder.join(super::REQUESTS_FOLDER)) else {
             return Ok(());
@@ -186,7 +192,8 @@ impl WorkspaceDir {
         self.folder.join("key")
     }
 
-    /// File that holds the unprotected key beside the protected one, if removing the passphrase was interrupted.
+    /// File that holds the unprotected key beside the protected one, if removing the passphrase was
+    /// interrupted.
     pub(super) fn new_key_path(&self) -> PathBuf {
         self.key_path().with_extension("new")
     }

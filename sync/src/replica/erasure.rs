@@ -1,15 +1,16 @@
 //! Erasure of free text.
 //!
-//! Once the control history orders it, an envelope of free text is replaced by a *bare* one without content. It still proves
-//! its place in its author's log, so that later envelopes can be read and replicas can compare what they have. Only
-//! [`backups`] wait for the user.
+//! Once the control history orders it, an envelope of free text is replaced by a *bare* one without
+//! content. It still proves its place in its author's log, so that later envelopes can be read and
+//! replicas can compare what they have. Only [`backups`] wait for the user.
 //!
-//! Removal from disk has two steps: *erasing* replaces the records, and *wiping* rewrites the database file, so that no
-//! remains of the old records are left in it.
+//! Removal from disk has two steps: *erasing* replaces the records, and *wiping* rewrites the
+//! database file, so that no remains of the old records are left in it.
 //!
-//! **Invariant:** a bare envelope counts as received only while the history says that its content was erased.
-//! Otherwise it *awaits its content*: this device keeps requesting the complete envelope. So a peer can't hide a
-//! note by passing it on without its content, and the free text of an order that turns out void comes back.
+//! **Invariant:** a bare envelope counts as received only while the history says that its content
+//! was erased. Otherwise it *awaits its content*: this device keeps requesting the complete
+//! envelope. So a peer can't hide a note by passing it on without its content, and the free text of
+//! an order that turns out void comes back.
 
 mod backups;
 mod replaced;
@@ -39,9 +40,11 @@ use crate::{
 /// Name of a local value that is `[1]` while the log's file may still contain erased content.
 pub(super) const WIPE_PENDING: &str = "wipe-pending";
 
-/// Name of a local value that lists the files which erased free text referred to. An old bundle may bring them again.
+/// Name of a local value that lists the files which erased free text referred to. An old bundle may
+/// bring them again.
 const ERASED_FILES: &str = "erased-files";
-/// Name of a local value that lists those of them which were erased while their author's log had a gap, with that author.
+/// Name of a local value that lists those of them which were erased while their author's log had a
+/// gap, with that author.
 const OVERTAKEN_FILES: &str = "overtaken-files";
 
 /// Content that one or more orders erase.
@@ -95,18 +98,20 @@ impl IndexedText {
 pub(super) struct ErasureIndex {
     /// Content of all orders.
     ordered: ErasedContent,
-    /// Orders to which the user has agreed for their backups, and texts that need no consent, as they were last read.
+    /// Orders to which the user has agreed for their backups, and texts that need no consent, as
+    /// they were last read.
     confirmed: BTreeSet<EnvelopeId>,
     /// Number of operations from which `ordered` was computed.
     operations: usize,
-    /// Numbers and ids of the envelopes that are here with their content. They are most of a log, so they take little room.
+    /// Numbers and ids of the envelopes that are here with their content. They are most of a log,
+    /// so they take little room.
     complete: BTreeMap<(StreamId, DeviceId), Vec<(u32, EnvelopeId)>>,
     /// Those of them that an order covers.
     hidden: BTreeMap<EnvelopeId, IndexedText>,
     /// Envelopes that are here without their content.
     bare: BTreeMap<EnvelopeId, IndexedText>,
-    /// Set if the replica's derived state is wrong and must be rebuilt: a bare envelope got its content, or an
-    /// order lost its effect.
+    /// Set if the replica's derived state is wrong and must be rebuilt: a bare envelope got its
+    /// content, or an order lost its effect.
     needs_rebuild: bool,
 }
 
@@ -178,7 +183,8 @@ impl ErasureIndex {
         if self.is_erased(envelope) {
             self.hidden.insert(envelope.id(), IndexedText::of(envelope));
         }
-        // If it was here as a bare envelope, the state is rebuilt, so that its payload is applied too.
+        // If it was here as a bare envelope, the state is rebuilt, so that its payload is applied
+        // too.
         self.needs_rebuild |= self.bare.remove(&envelope.id()).is_some();
     }
 
@@ -189,8 +195,8 @@ impl ErasureIndex {
 }
 
 impl Replica {
-    /// Updates the list of erased content from the control history. Bare envelopes of such content count as
-    /// complete.
+    /// Updates the list of erased content from the control history. Bare envelopes of such content
+    /// count as complete.
     pub(super) fn update_erasures(&mut self) {
         let DerivedState { index, erasures, views, .. } = &mut self.state;
         if std::mem::replace(&mut erasures.operations, views.operation_count())
@@ -224,8 +230,8 @@ impl Replica {
         }
     }
 
-    /// Replaces the envelopes that orders cover by bare ones, and wipes the log's file. If wiping isn't possible
-    /// now, the next start does it. Also performs a pending rebuild of the state.
+    /// Replaces the envelopes that orders cover by bare ones, and wipes the log's file. If wiping
+    /// isn't possible now, the next start does it. Also performs a pending rebuild of the state.
     pub(super) fn erase_ordered(&mut self) -> Result<(), StoreError> {
         if std::mem::take(&mut self.state.erasures.needs_rebuild) {
             self.rebuild_state()?;
@@ -247,8 +253,8 @@ impl Replica {
             || erasures.ordered.streams.iter().any(|it| unsent.has_stream(*it))
     }
 
-    /// Searches the log for envelopes with erased content, and replaces them by bare ones. Deletes unsent edits
-    /// and drafts with such content.
+    /// Searches the log for envelopes with erased content, and replaces them by bare ones. Deletes
+    /// unsent edits and drafts with such content.
     fn erase_payloads(&mut self) -> Result<(), StoreError> {
         self.read_all_reviews()?;
         let mut files: BTreeSet<FileId> = self.read_set(ERASED_FILES)?;
@@ -261,7 +267,8 @@ impl Replica {
             self.state.views.received_texts().partition(|(id, it)| {
                 erasures.is_hidden(id) || erasures.erases_stream(&it.stream.id())
             });
-        // Another version of the same evidence may count in an earlier finish, or be a late answer that can still count.
+        // Another version of the same evidence may count in an earlier finish, or be a late answer
+        // that can still count.
         let still_named: BTreeSet<_> = kept
             .iter()
             .flat_map(|(_, text)| {
@@ -306,8 +313,8 @@ impl Replica {
         }
     }
 
-    /// Rewrites the log's file if it may still hold remains of erased content. That fails while another process reads
-    /// the log, and is then left to [`Self::finish_erasure`].
+    /// Rewrites the log's file if it may still hold remains of erased content. That fails while
+    /// another process reads the log, and is then left to [`Self::finish_erasure`].
     pub(super) fn wipe_erased(&mut self) -> Result<(), StoreError> {
         if !self.is_wipe_pending()? {
             return Ok(());
@@ -325,7 +332,8 @@ impl Replica {
         Ok(self.store.read_local_value(WIPE_PENDING)?.is_some_and(|it| it == [1]))
     }
 
-    /// Erases and wipes the content that earlier attempts have left. Fails if the log's file may still hold any.
+    /// Erases and wipes the content that earlier attempts have left. Fails if the log's file may
+    /// still hold any.
     pub fn finish_erasure(&mut self) -> Result<(), StoreError> {
         self.erase_ordered()?;
         if self.is_wipe_pending()? {
@@ -352,7 +360,8 @@ impl Replica {
 
     /// Returns the attached files of erased free text.
     ///
-    /// A respondent's order can overtake the text that replaces the erased one and names the same files. Those wait for it.
+    /// A respondent's order can overtake the text that replaces the erased one and names the same
+    /// files. Those wait for it.
     pub fn files_of_erased_text(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
         let mut files = self.read_set(ERASED_FILES)?;
         for (author, file) in self.read_set(OVERTAKEN_FILES)? {
@@ -363,7 +372,8 @@ impl Replica {
         Ok(files)
     }
 
-    /// Returns the attached files that any version of a readable text names. Unread reviews are left out.
+    /// Returns the attached files that any version of a readable text names. Unread reviews are
+    /// left out.
     pub(crate) fn files_of_readable_text(&self) -> BTreeSet<FileId> {
         self.state.views.received_texts().flat_map(|(_, text)| text.files()).collect()
     }
@@ -394,7 +404,8 @@ impl Replica {
         known.filter(|it| content.covers(it)).map(|it| it.entry.id)
     }
 
-    /// Returns records like [`Self::read_records`], but without erased content that a failing disk still has.
+    /// Returns records like [`Self::read_records`], but without erased content that a failing disk
+    /// still has.
     pub fn read_records_to_send(
         &mut self,
         ids: &[EnvelopeId],

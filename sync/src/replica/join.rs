@@ -45,14 +45,16 @@ pub enum JoinAnswer {
     },
     /// The request is in the list that waits for a facilitator.
     Waiting {
-        /// Name of the facilitator who answers, if they have kept the reply that came with the request.
+        /// Name of the facilitator who answers, if they have kept the reply that came with the
+        /// request.
         keeper: Option<String>,
     },
     /// The request was refused, with the reason.
     Refused(String),
     /// The recovery code restores this workspace.
     Restorable(RestorePreview),
-    /// The control history, which admits the sender of a request file. It replaces their made-up history in one step.
+    /// The control history, which admits the sender of a request file. It replaces their made-up
+    /// history in one step.
     History(#[serde(with = "byte_strings")] Vec<Vec<u8>>),
 }
 
@@ -98,12 +100,14 @@ impl Replica {
         let Some(invite) = control.invites.get(&request.invite).cloned() else {
             return refuse_edit("the device that was asked does not know this invitation");
         };
-        // Only a new member needs a name. An invitation with `member` set is for a further device of that member.
+        // Only a new member needs a name. An invitation with `member` set is for a further device
+        // of that member.
         if invite.member.is_none() {
             request.check_name()?;
         }
         self.check_ticket(request)?;
-        // A repeated request of an admitted device succeeds, even though it has used up the invitation.
+        // A repeated request of an admitted device succeeds, even though it has used up the
+        // invitation.
         if control.devices.contains_key(&request.card.device) {
             return Ok(JoinAnswer::Admitted { genesis: self.genesis_record()? });
         }
@@ -141,8 +145,8 @@ impl Replica {
         reviews.any(|it| it.removed.is_none() && it.state != ReviewState::Closed)
     }
 
-    /// Lists the devices again whose request or admission became void, and admits the waiting ones that need no decision.
-    /// Returns whether anything was written.
+    /// Lists the devices again whose request or admission became void, and admits the waiting ones
+    /// that need no decision. Returns whether anything was written.
     pub(super) fn write_due_admissions(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         let me = self.identity.device_id();
         let before = self.state.views.operation_count();
@@ -196,7 +200,8 @@ impl Replica {
         file.open(self.control().invites.keys()).filter(|it| !it.is_preview)
     }
 
-    /// Returns the name of the person who requests to join. A member with a further device already has a name here.
+    /// Returns the name of the person who requests to join. A member with a further device already
+    /// has a name here.
     pub fn requester_name(&self, request: &JoinRequest) -> String {
         let control = self.control();
         let invited = control.invites.get(&request.invite).and_then(|it| it.member);

@@ -1,4 +1,5 @@
-//! Acceptance of records from peers and bundles: signature check, storage quota, storing and applying.
+//! Acceptance of records from peers and bundles: signature check, storage quota, storing and
+//! applying.
 
 pub(super) mod device_logs;
 pub(super) mod framework_packs;
@@ -18,7 +19,8 @@ use crate::{
 pub type IngestResult = Result<EnvelopeId, EnvelopeFlaw>;
 
 impl Replica {
-    /// Verifies records from elsewhere and adds them to the log. Returns once new records are on disk.
+    /// Verifies records from elsewhere and adds them to the log. Returns once new records are on
+    /// disk.
     ///
     /// Returns the envelope in each record, or the reason for its refusal, in the same order.
     pub fn accept_records(&mut self, records: &[Vec<u8>]) -> Result<Vec<IngestResult>, StoreError> {

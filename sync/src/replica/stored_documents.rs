@@ -1,10 +1,13 @@
-//! Lanes and dossiers on disk: each is stored as an Automerge document, with the envelopes of the log that it covers.
+//! Lanes and dossiers on disk: each is stored as an Automerge document, with the envelopes of the
+//! log that it covers.
 //!
-//! Documents are stored when the program ends, and whenever many edits were applied; they then leave the memory.
+//! Documents are stored when the program ends, and whenever many edits were applied; they then
+//! leave the memory.
 //!
-//! At the start, a first pass over the log only notes the envelopes of each lane and dossier. A stored document that covers
-//! exactly these is used as it is. The second pass applies the control history, builds the other documents, a few at a time,
-//! and reads the free text. It leaves out the reviews that stay [`unread`](super::unread).
+//! At the start, a first pass over the log only notes the envelopes of each lane and dossier. A
+//! stored document that covers exactly these is used as it is. The second pass applies the control
+//! history, builds the other documents, a few at a time, and reads the free text. It leaves out the
+//! reviews that stay [`unread`](super::unread).
 
 use std::{
     collections::BTreeMap,
@@ -43,7 +46,8 @@ use crate::{
 /// Number of lanes that are read and built in parallel at the start.
 const LANES_AT_ONCE: usize = 10;
 
-/// Function that reads the given rows of the log, through a database connection of its own. The rows are ascending.
+/// Function that reads the given rows of the log, through a database connection of its own. The
+/// rows are ascending.
 pub type ReadRows = Arc<dyn Fn(&[u64]) -> Result<Vec<LogRecord>, StoreError> + Send + Sync>;
 
 /// The places from which documents are read.
@@ -52,7 +56,8 @@ pub struct DocumentStorage {
     /// Folder of the stored documents. It is created when needed.
     pub folder: PathBuf,
     pub read_rows: ReadRows,
-    /// Number of applied edits above which documents are stored and unloaded. An edit takes about 2 KB.
+    /// Number of applied edits above which documents are stored and unloaded. An edit takes about 2
+    /// KB.
     pub max_loaded_edits: usize,
 }
 
@@ -90,7 +95,8 @@ pub(super) struct StreamReader {
 type OpenedEnvelope = (VerifiedEnvelope, Option<Vec<DocumentChange>>);
 
 impl StreamReader {
-    /// Returns the envelopes of `stream`. Fails if one of them is no longer as it was when its row was noted.
+    /// Returns the envelopes of `stream`. Fails if one of them is no longer as it was when its row
+    /// was noted.
     fn read_stream(&self, stream: StreamId) -> Result<Vec<OpenedEnvelope>, StoreError> {
         let open = |record: &LogRecord| {
             let envelope = record.verify(self.workspace, &self.folder.key).ok()?;
@@ -109,7 +115,8 @@ impl StreamReader {
         Ok(opened)
     }
 
-    /// Reads several streams in parallel. Envelopes that still wait for their predecessor in `views` are left out.
+    /// Reads several streams in parallel. Envelopes that still wait for their predecessor in
+    /// `views` are left out.
     fn read_streams(
         &self,
         views: &WorkspaceViews,
@@ -128,7 +135,8 @@ impl StreamReader {
         envelope.open_payload(self.keyring.get(&envelope.header().key)?).ok()
     }
 
-    /// Adds lanes and free text to `views`. If the log can't be read, their review shows them as not received.
+    /// Adds lanes and free text to `views`. If the log can't be read, their review shows them as
+    /// not received.
     pub(super) fn load_streams(&self, views: &mut WorkspaceViews, streams: &[StreamId]) {
         let Ok(opened) = self.read_streams(views, streams) else {
             tracing::warn!("a review can't be read from the log");
@@ -193,8 +201,8 @@ impl Replica {
         Self::open_with(Arc::new(SystemCrypto), workspace, identity, store, Some(source))
     }
 
-    /// Opens a workspace like [`Self::open_stored`], while `check_file` runs on another thread. Returns `None`, and has
-    /// written nothing, if that fails or a record is missing or invalid.
+    /// Opens a workspace like [`Self::open_stored`], while `check_file` runs on another thread.
+    /// Returns `None`, and has written nothing, if that fails or a record is missing or invalid.
     pub(crate) fn open_if_intact(
         workspace: WorkspaceId,
         identity: Identity,
@@ -217,7 +225,8 @@ impl Replica {
         }
     }
 
-    /// Returns the result of `read`. If a lane could not be loaded for it, the state is rebuilt and `read` is repeated.
+    /// Returns the result of `read`. If a lane could not be loaded for it, the state is rebuilt and
+    /// `read` is repeated.
     pub fn read_fully<T>(&mut self, read: impl Fn(&mut Self) -> T) -> Result<T, StoreError> {
         let found = read(self);
         if self.state.lacks_document() {
@@ -239,7 +248,8 @@ impl Replica {
         self.index_log()
     }
 
-    /// Opens the history and the content. Every snapshot needs the dossiers, so other threads load them meanwhile.
+    /// Opens the history and the content. Every snapshot needs the dossiers, so other threads load
+    /// them meanwhile.
     pub(super) fn read_second_pass(&mut self, unsent: &[LogRecord]) -> Result<(), StoreError> {
         let Some(folder) = &self.document_folder() else {
             self.open_indexed(unsent);
@@ -270,7 +280,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Opens the envelopes that were skipped, except those of unread reviews. Calls `after_step` after every few streams.
+    /// Opens the envelopes that were skipped, except those of unread reviews. Calls `after_step`
+    /// after every few streams.
     pub(super) fn read_skipped(
         &mut self,
         after_step: fn(&mut Self) -> Result<(), StoreError>,
@@ -296,7 +307,8 @@ impl Replica {
                 .is_some_and(|(header, _)| self.use_stored(*it, header, &source))
         });
 
-        // Free text comes first, and then one review after the other, so that little is computed again after each step.
+        // Free text comes first, and then one review after the other, so that little is computed
+        // again after each step.
         let of_reviews = self.control().reviews.values().flat_map(|it| streams_of(it));
         let documents: Vec<StreamId> = of_reviews.filter(|it| due.remove(it)).collect();
         let streams: Vec<StreamId> = due.into_iter().chain(documents).collect();
@@ -308,8 +320,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Stores the documents if more than [`DocumentStorage::max_loaded_edits`] edits were applied since the last
-    /// time. Must not be called during a transaction.
+    /// Stores the documents if more than [`DocumentStorage::max_loaded_edits`] edits were applied
+    /// since the last time. Must not be called during a transaction.
     pub(super) fn store_documents_if_many(&mut self) -> Result<(), StoreError> {
         if self.storage.as_ref().is_none_or(|it| self.state.loaded_edits <= it.max_loaded_edits) {
             return Ok(());
@@ -319,8 +331,9 @@ impl Replica {
         self.store_documents()
     }
 
-    /// Writes the complete documents that have changed to disk, and frees their memory. One that can't be written is
-    /// built from the log when it is needed. Must not be called during a transaction.
+    /// Writes the complete documents that have changed to disk, and frees their memory. One that
+    /// can't be written is built from the log when it is needed. Must not be called during a
+    /// transaction.
     pub fn store_documents(&mut self) -> Result<(), StoreError> {
         // This notes the envelopes that were stored in this run.
         self.read_log()?;
@@ -395,7 +408,8 @@ impl Replica {
                 Some(changes) => {
                     self.state.pending_edits.extend(changes.into_iter().map(|it| (kind, it)));
                 }
-                // This opens free text. It keeps other envelopes until their key comes, or reports them.
+                // This opens free text. It keeps other envelopes until their key comes, or reports
+                // them.
                 None => self.open_envelope(envelope),
             }
         }

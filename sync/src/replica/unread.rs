@@ -1,10 +1,11 @@
 //! Leaves the answers and free text of old, finished reviews on disk until they are needed.
 //!
-//! The envelopes of an *unread* review are indexed and passed on like all others, but they are *skipped* instead of opened. A
-//! snapshot loads such a review by itself on first use. From then on the replica reads it too, for the rest of the run.
+//! The envelopes of an *unread* review are indexed and passed on like all others, but they are
+//! *skipped* instead of opened. A snapshot loads such a review by itself on first use. From then on
+//! the replica reads it too, for the rest of the run.
 //!
-//! **Invariant:** either all envelopes of a review are skipped or none. Code that searches the free text of all reviews calls
-//! [`Replica::read_all_reviews`] or [`Replica::read_free_text`] first.
+//! **Invariant:** either all envelopes of a review are skipped or none. Code that searches the free
+//! text of all reviews calls [`Replica::read_all_reviews`] or [`Replica::read_free_text`] first.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -87,12 +88,14 @@ impl Replica {
         self.read_needed_reviews()
     }
 
-    /// Returns whether a snapshot has loaded a review that is still unread here. The next snapshot has its warnings.
+    /// Returns whether a snapshot has loaded a review that is still unread here. The next snapshot
+    /// has its warnings.
     pub fn has_review_to_read(&self) -> bool {
         !self.needed_reviews.ids().is_disjoint(&self.state.unread.reviews)
     }
 
-    /// Returns whether a snapshot of this run failed to load an unread review, and so showed it without its answers.
+    /// Returns whether a snapshot of this run failed to load an unread review, and so showed it
+    /// without its answers.
     pub fn has_load_failed(&self) -> bool {
         self.has_load_failed.load(Ordering::Relaxed)
     }
@@ -109,7 +112,8 @@ impl Replica {
         review.map_or(Ok(()), |it| self.read_review(it))
     }
 
-    /// Reads single streams of free text, such as those with the addresses of guests. Their reviews stay unread.
+    /// Reads single streams of free text, such as those with the addresses of guests. Their reviews
+    /// stay unread.
     pub(super) fn read_free_text(&mut self, streams: impl Iterator<Item = FreeTextStream>) {
         self.update_loader();
         let UnreadStreams { skipped, texts_read, .. } = &mut self.state.unread;
@@ -129,7 +133,8 @@ impl Replica {
         self.read_skipped(|_| Ok(()))
     }
 
-    /// Chooses the reviews that stay unread: those that are settled, and that this run has neither needed nor begun to read.
+    /// Chooses the reviews that stay unread: those that are settled, and that this run has neither
+    /// needed nor begun to read.
     pub(super) fn choose_unread_reviews(&mut self) {
         let DerivedState { unread, views, .. } = &mut self.state;
         let needed = self.needed_reviews.ids();
@@ -162,7 +167,8 @@ impl Replica {
         }
     }
 
-    /// Opens the pending envelopes of lanes and free text, or skips them. The control history must have been opened before.
+    /// Opens the pending envelopes of lanes and free text, or skips them. The control history must
+    /// have been opened before.
     pub(super) fn open_answers(&mut self) {
         if !self.state.pending_answers.is_empty() && !self.reads_all {
             self.choose_unread_reviews();

@@ -1,4 +1,5 @@
-//! Verification of everything that this device has: the log, the state that follows from it, and sign-offs.
+//! Verification of everything that this device has: the log, the state that follows from it, and
+//! sign-offs.
 
 use muster_base::ids::{MemberId, ReviewId};
 use muster_model::snapshot::{
@@ -62,8 +63,8 @@ pub enum VerifyProblem {
 }
 
 impl Replica {
-    /// Checks the signature of every envelope and sign-off. Also rebuilds the state from the log, and reports if the
-    /// result differs from the snapshot that was shown.
+    /// Checks the signature of every envelope and sign-off. Also rebuilds the state from the log,
+    /// and reports if the result differs from the snapshot that was shown.
     pub fn verify(&mut self) -> Result<VerifyReport, StoreError> {
         let mut report = VerifyReport::default();
         let unread = self.store.records_after(self.state.last_row, usize::MAX)?;
@@ -75,8 +76,8 @@ impl Replica {
         self.rebuild_state()?;
         let rebuilt = self.snapshot();
         self.verify_signatures(&rebuilt, &mut report);
-        // Warnings aren't compared: after a removal, the running and the rebuilt state can hold different keys of the
-        // removed member, and so warn about different envelopes.
+        // Warnings aren't compared: after a removal, the running and the rebuilt state can hold
+        // different keys of the removed member, and so warn about different envelopes.
         let without_warnings =
             |it: &Workspace| Workspace { warnings: Vec::new(), expired: Vec::new(), ..it.clone() };
         // If another process wrote meanwhile, the snapshots differ without a fault.
@@ -111,8 +112,8 @@ impl Replica {
         }
     }
 
-    /// Adds the status of every sign-off to `report`: whether it covers the answers that counted, and whether the
-    /// cryptographic signature is valid. `rebuilt` was just built from the log.
+    /// Adds the status of every sign-off to `report`: whether it covers the answers that counted,
+    /// and whether the cryptographic signature is valid. `rebuilt` was just built from the log.
     fn verify_signatures(&self, rebuilt: &Workspace, report: &mut VerifyReport) {
         let name_of = |member: MemberId| {
             let member = rebuilt.members.get(&member);

@@ -1,9 +1,10 @@
-//! Edits as envelopes. A transaction asks the model whether the user may write them, and checks that what they name exists.
+//! Edits as envelopes. A transaction asks the model whether the user may write them, and checks
+//! that what they name exists.
 //!
-//! An [`Edit`] is a change that the user asks for. It becomes *operations* of the control history (members, reviews,
-//! keys), changes to a lane or dossier, or both. An operation gets an envelope of its own; changes may wait as
-//! [`unsent`] edits. `commit_*` methods run a transaction, and the `write_*` methods here must
-//! be called within one.
+//! An [`Edit`] is a change that the user asks for. It becomes *operations* of the control history
+//! (members, reviews, keys), changes to a lane or dossier, or both. An operation gets an envelope
+//! of its own; changes may wait as [`unsent`] edits. `commit_*` methods run a transaction, and the
+//! `write_*` methods here must be called within one.
 
 pub(super) mod amendments;
 mod continuation;
@@ -82,7 +83,8 @@ impl From<Refusal> for WriteError {
     }
 }
 
-/// Ids of the envelopes and unsent edits that were asked for, in order, or the reason why none was written.
+/// Ids of the envelopes and unsent edits that were asked for, in order, or the reason why none was
+/// written.
 pub(super) type WriteResult = Result<Vec<EnvelopeId>, WriteError>;
 
 pub(super) fn refuse_edit<T>(why: impl Into<Refusal>) -> Result<T, WriteError> {
@@ -124,13 +126,14 @@ fn amended_review(edit: &Edit) -> Option<ReviewId> {
 }
 
 impl Replica {
-    /// Writes an edit of the user. Returns the ids of its envelopes and unsent edits, which are on disk then. After an
-    /// error nothing has changed.
+    /// Writes an edit of the user. Returns the ids of its envelopes and unsent edits, which are on
+    /// disk then. After an error nothing has changed.
     pub fn commit_edit(&mut self, edit: Edit, now: Timestamp) -> WriteResult {
         self.commit_edits(vec![edit], now)
     }
 
-    /// Writes several edits like [`Self::commit_edit`], in one transaction. Each sees the effects of those before it.
+    /// Writes several edits like [`Self::commit_edit`], in one transaction. Each sees the effects
+    /// of those before it.
     pub fn commit_edits(&mut self, edits: Vec<Edit>, now: Timestamp) -> WriteResult {
         self.commit_unless(edits, now, |_, _| Ok(false))
     }
@@ -312,8 +315,8 @@ impl Replica {
         Ok(vec![self.write_op(op, now)?])
     }
 
-    /// Writes an operation to the control history, sealed with the current control key, and applies it. An operation
-    /// that the fold would reject is refused.
+    /// Writes an operation to the control history, sealed with the current control key, and applies
+    /// it. An operation that the fold would reject is refused.
     pub(super) fn write_op(&mut self, op: Op, now: Timestamp) -> Result<EnvelopeId, WriteError> {
         if self.is_provisional() {
             return self.write_provisional_op(op, now);
@@ -328,8 +331,8 @@ impl Replica {
         self.sealing_key(Audience::Members, now)
     }
 
-    /// Writes an operation like [`Self::write_op`], under `key`. The operations of one removal share a key, which
-    /// the removed devices have.
+    /// Writes an operation like [`Self::write_op`], under `key`. The operations of one removal
+    /// share a key, which the removed devices have.
     pub(super) fn write_op_under(
         &mut self,
         key: &SealingKey,
@@ -342,8 +345,8 @@ impl Replica {
             self.next_envelope(EnvelopeKind::Control, StreamId::CONTROL, key, &payload)?;
         let id = envelope.id();
         let author = self.identity.device_id();
-        // `check_effect` returns the reason if the fold would reject the operation. Refusing it before it is appended
-        // spares rebuilding the state.
+        // `check_effect` returns the reason if the fold would reject the operation. Refusing it
+        // before it is appended spares rebuilding the state.
         match self.state.views.check_effect(ControlEntry {
             id,
             author,
@@ -475,7 +478,8 @@ impl Replica {
         Ok(vec![opening])
     }
 
-    /// Writes the edit `create`, and then the review that `open` describes for the new assessment, with its baselines.
+    /// Writes the edit `create`, and then the review that `open` describes for the new assessment,
+    /// with its baselines.
     fn open_first_review(
         &mut self,
         create: Edit,
@@ -500,7 +504,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Writes the reveal. It names each lane's heads that count, and publishes the lane keys that this device has.
+    /// Writes the reveal. It names each lane's heads that count, and publishes the lane keys that
+    /// this device has.
     ///
     /// A lane with several keys gets one entry per key.
     fn write_reveal(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
@@ -510,8 +515,8 @@ impl Replica {
             return refuse_edit(RejectReason::AlreadyRevealed);
         }
         let mut lanes = Vec::new();
-        // The reveal pins the heads of each lane: the latest edits that count. A lane has none, and is left out, if its
-        // member submitted nothing and its answers can't be read here.
+        // The reveal pins the heads of each lane: the latest edits that count. A lane has none, and
+        // is left out, if its member submitted nothing and its answers can't be read here.
         let pinned_heads = self.state.views.heads_to_pin(review);
         for (member, heads) in pinned_heads.into_iter().filter(|(_, heads)| !heads.is_empty()) {
             let keys_to_publish: Vec<[u8; 32]> =

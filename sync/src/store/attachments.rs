@@ -1,14 +1,16 @@
-//! Storage of sealed files, complete or partial. Each is a file of its own, in a folder beside the log.
+//! Storage of sealed files, complete or partial. Each is a file of its own, in a folder beside the
+//! log.
 //!
-//! They are kept out of the log's database for two reasons. There, a file of 25 MiB would be written twice, block all
-//! other writers meanwhile, and be part of every backup. And damage to a file, which can be fetched again, must never
-//! affect the log.
+//! They are kept out of the log's database for two reasons. There, a file of 25 MiB would be
+//! written twice, block all other writers meanwhile, and be part of every backup. And damage to a
+//! file, which can be fetched again, must never affect the log.
 //!
-//! Format: `MUSTERFILE | version:u8 | ciphertext length:u64 | piece hashes | ciphertext`. There is one 32-byte hash for
-//! each piece of 64 KiB. A file of a single piece has none, because its id is that hash.
+//! Format: `MUSTERFILE | version:u8 | ciphertext length:u64 | piece hashes | ciphertext`. There is
+//! one 32-byte hash for each piece of 64 KiB. A file of a single piece has none, because its id is
+//! that hash.
 //!
-//! **Invariant:** a file gets its final name only when it is complete and synced. Every piece is verified against the
-//! piece hashes whenever it is read.
+//! **Invariant:** a file gets its final name only when it is complete and synced. Every piece is
+//! verified against the piece hashes whenever it is read.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -255,10 +257,12 @@ impl FileStore {
         Ok(folder::remove_if_exists(&self.partial_path(id))?)
     }
 
-    /// Deletes all files, also partial and damaged ones, except those for which `keep` returns `true`.
+    /// Deletes all files, also partial and damaged ones, except those for which `keep` returns
+    /// `true`.
     pub fn delete_others(&self, keep: &dyn Fn(&FileId) -> bool) -> Result<(), FileError> {
         for entry in folder::list_entries(&self.folder)? {
-            // Complete, partial and damaged files are all named by their id, the last two with an extension.
+            // Complete, partial and damaged files are all named by their id, the last two with an
+            // extension.
             let name = entry.file_name();
             let id = name.to_str().and_then(|it| it.split('.').next()?.parse::<FileId>().ok());
             if id.is_some_and(|it| !keep(&it)) {

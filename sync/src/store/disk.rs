@@ -14,12 +14,14 @@ const RETRIES: usize = 40;
 /// `ERROR_SHARING_VIOLATION` and `ERROR_LOCK_VIOLATION` of Windows.
 const SHARING_ERRORS: [i32; 2] = [32, 33];
 
-/// Returns whether `err` says that another program has the file open. Only Windows refuses anything for that reason.
+/// Returns whether `err` says that another program has the file open. Only Windows refuses anything
+/// for that reason.
 pub fn is_in_use(err: &io::Error) -> bool {
     cfg!(windows) && err.raw_os_error().is_some_and(|it| SHARING_ERRORS.contains(&it))
 }
 
-/// Renames a file or folder. On Windows it tries for two seconds, because a virus scanner briefly holds each new file.
+/// Renames a file or folder. On Windows it tries for two seconds, because a virus scanner briefly
+/// holds each new file.
 ///
 /// If another program keeps `to` open, the error is one that [`is_in_use`] recognises.
 pub fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
@@ -34,7 +36,8 @@ pub fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
             done => return done,
         }
     }
-    // Windows only says “access denied” when an open file is replaced. Opening that file tells the cause.
+    // Windows only says “access denied” when an open file is replaced. Opening that file tells the
+    // cause.
     let cause = || File::options().write(true).open(to).err().filter(is_in_use);
     fs::rename(from, to).map_err(|err| cause().unwrap_or(err))
 }

@@ -1,11 +1,13 @@
-//! The folder in which a device stores its lanes and dossiers as Automerge documents, one file for each.
+//! The folder in which a device stores its lanes and dossiers as Automerge documents, one file for
+//! each.
 //!
 //! ```text
 //! file = seal(local key, postcard(DocumentHeader) | Automerge's `save`)
 //! ```
 //!
-//! The seal covers the stream and the program's version, and only this device can make it. So Automerge never parses
-//! bytes from anywhere else. Deleting the folder loses nothing: the log builds every document again.
+//! The seal covers the stream and the program's version, and only this device can make it. So
+//! Automerge never parses bytes from anywhere else. Deleting the folder loses nothing: the log
+//! builds every document again.
 
 use std::{
     fs, io,
@@ -33,7 +35,8 @@ pub(crate) struct DocumentFolder {
 }
 
 impl DocumentFolder {
-    /// Returns the header and Automerge's bytes; `None` if there is no usable file. A damaged one is removed.
+    /// Returns the header and Automerge's bytes; `None` if there is no usable file. A damaged one
+    /// is removed.
     pub(crate) fn read(&self, stream: StreamId) -> Option<(DocumentHeader, Vec<u8>)> {
         let path = self.path.join(stream.to_string());
         // Reading a pipe would never end.

@@ -8,7 +8,8 @@ use std::{
 
 use super::disk;
 
-/// Makes the folder `path` and those above it that are missing, for the owner only. Their names are durable on return.
+/// Makes the folder `path` and those above it that are missing, for the owner only. Their names are
+/// durable on return.
 pub(crate) fn make_private(path: &Path) -> io::Result<()> {
     let is_missing = |it: &&Path| !it.as_os_str().is_empty() && !it.exists();
     let missing: Vec<&Path> = path.ancestors().take_while(is_missing).collect();
@@ -20,8 +21,8 @@ pub(crate) fn make_private(path: &Path) -> io::Result<()> {
     missing.into_iter().rev().try_for_each(sync_folder)
 }
 
-/// Writes or replaces the file `path` atomically, readable by its owner only. A power cut during the call leaves the
-/// old or the new content; after the call, the new content is on disk.
+/// Writes or replaces the file `path` atomically, readable by its owner only. A power cut during
+/// the call leaves the old or the new content; after the call, the new content is on disk.
 pub(crate) fn write_durably(path: &Path, content: &[u8]) -> io::Result<()> {
     replace_file(path, content, File::sync_all)?;
     sync_folder(path)
@@ -32,7 +33,8 @@ pub(crate) fn write_quickly(path: &Path, content: &[u8]) -> io::Result<()> {
     replace_file(path, content, |_| Ok(()))
 }
 
-/// Writes `content` beside `path`, for the owner only, finishes that file with `finish` and renames it to `path`.
+/// Writes `content` beside `path`, for the owner only, finishes that file with `finish` and renames
+/// it to `path`.
 fn replace_file(
     path: &Path,
     content: &[u8],
@@ -77,7 +79,8 @@ pub(crate) fn create_private(path: &Path) -> io::Result<File> {
     options.open(path)
 }
 
-/// Opens the lock file `path`, which is created if need be. It stays on disk, and its content doesn't matter.
+/// Opens the lock file `path`, which is created if need be. It stays on disk, and its content
+/// doesn't matter.
 pub(crate) fn open_lock_file(path: &Path) -> io::Result<File> {
     match create_private(path) {
         Err(err) if err.kind() == io::ErrorKind::AlreadyExists => {

@@ -1,8 +1,9 @@
-//! The key file: a few lines of text that only their owner can read, or an age file of the same text under a passphrase.
-//! If the system's keychain holds that passphrase, a line before the age file says so.
+//! The key file: a few lines of text that only their owner can read, or an age file of the same
+//! text under a passphrase. If the system's keychain holds that passphrase, a line before the age
+//! file says so.
 //!
-//! **Invariant:** there is a complete key file at every moment. A new one is written beside it before it replaces the
-//! old one.
+//! **Invariant:** there is a complete key file at every moment. A new one is written beside it
+//! before it replaces the old one.
 
 use std::{
     fs::File,
@@ -28,7 +29,8 @@ use crate::{
 const AGE_TITLE: &[u8] = b"age-encryption.org/v1";
 /// First line of a key file whose passphrase is in the keychain.
 const KEYCHAIN_TITLE: &[u8] = b"muster device key, opened by the keychain\n";
-/// Work factor of scrypt for a passphrase in the keychain. It is random and can't be guessed, so a start needn't be slow.
+/// Work factor of scrypt for a passphrase in the keychain. It is random and can't be guessed, so a
+/// start needn't be slow.
 const KEYCHAIN_WORK_FACTOR: u8 = 1;
 /// Longest key file that is read.
 const MAX_LENGTH: u64 = 4096;
@@ -64,7 +66,8 @@ impl KeyProtection {
 }
 
 impl Identity {
-    /// Writes the key file, readable by its owner only, and creates its folder if need be. Durable on return.
+    /// Writes the key file, readable by its owner only, and creates its folder if need be. Durable
+    /// on return.
     ///
     /// An existing file is never overwritten. If it holds other keys, that is an error.
     pub fn save(&self, path: &Path) -> Result<(), IdentityError> {
@@ -83,9 +86,10 @@ impl Identity {
     ///
     /// # Errors
     ///
-    /// - [`IdentityError::Missing`] if there is no file, and [`IdentityError::Io`] if it can't be read
-    /// - [`IdentityError::Locked`] or [`IdentityError::InKeychain`] if it needs [`Self::load_protected`], with a
-    ///   passphrase from the user or the keychain
+    /// - [`IdentityError::Missing`] if there is no file, and [`IdentityError::Io`] if it can't be
+    ///   read
+    /// - [`IdentityError::Locked`] or [`IdentityError::InKeychain`] if it needs
+    ///   [`Self::load_protected`], with a passphrase from the user or the keychain
     /// - [`IdentityError::Newer`] or [`IdentityError::Damaged`] if it can't be parsed
     pub fn load(path: &Path) -> Result<Self, IdentityError> {
         let bytes = read_key_file(path)?;
@@ -100,7 +104,8 @@ impl Identity {
     ///
     /// # Errors
     ///
-    /// [`IdentityError::WrongPassphrase`], or as [`Self::load`] for a file that can't be read or parsed.
+    /// [`IdentityError::WrongPassphrase`], or as [`Self::load`] for a file that can't be read or
+    /// parsed.
     pub fn load_protected(path: &Path, passphrase: &Passphrase) -> Result<Self, IdentityError> {
         let bytes = read_key_file(path)?;
         if KeyProtection::of_content(&bytes) == KeyProtection::Plain {
@@ -114,8 +119,8 @@ impl Identity {
         })?)
     }
 
-    /// Protects the key file of this device with `passphrase`, or removes the protection. Durable on return; on error
-    /// the key file is unchanged.
+    /// Protects the key file of this device with `passphrase`, or removes the protection. Durable
+    /// on return; on error the key file is unchanged.
     ///
     /// The disk may keep traces of the previous file.
     pub fn set_passphrase(
@@ -132,8 +137,8 @@ impl Identity {
         }
     }
 
-    /// Protects the key file like [`Self::set_passphrase`], and notes in it that the keychain holds `passphrase`. That
-    /// has to be random, because guesses aren't slowed down.
+    /// Protects the key file like [`Self::set_passphrase`], and notes in it that the keychain holds
+    /// `passphrase`. That has to be random, because guesses aren't slowed down.
     pub fn set_keychain_passphrase(
         &self,
         path: &Path,
@@ -181,8 +186,8 @@ fn replace_key_file(path: &Path, content: &[u8]) -> Result<(), IdentityError> {
     Ok(folder::sync_folder(path)?)
 }
 
-/// Writes `content` into a new file beside the key file `path`, in place of one that a crash left behind. Durable on
-/// return.
+/// Writes `content` into a new file beside the key file `path`, in place of one that a crash left
+/// behind. Durable on return.
 fn write_beside(path: &Path, content: &[u8]) -> io::Result<PathBuf> {
     let new = path.with_extension("new");
     folder::remove_if_exists(&new)?;

@@ -14,7 +14,8 @@ pub struct FileLock {
 }
 
 impl FileLock {
-    /// Takes the lock of the file `path`, which is created if need be; `None` if another process or handle holds it.
+    /// Takes the lock of the file `path`, which is created if need be; `None` if another process or
+    /// handle holds it.
     pub fn try_take(path: &Path) -> Result<Option<Self>, StoreError> {
         let file = folder::open_lock_file(path)?;
         match file.try_lock() {

@@ -1,8 +1,8 @@
 //! The log of a workspace as one `SQLite` file.
 //!
-//! After a commit the bytes are on the disk, not in a queue (`synchronous=FULL`). The tables are defined in
-//! `sqlite/file.rs`. Records are stored in the order of arrival; those written here have a second copy for repairs.
-//! Records of erased free text are replaced by ones without payload.
+//! After a commit the bytes are on the disk, not in a queue (`synchronous=FULL`). The tables are
+//! defined in `sqlite/file.rs`. Records are stored in the order of arrival; those written here have
+//! a second copy for repairs. Records of erased free text are replaced by ones without payload.
 
 use std::{
     fs::File,
@@ -47,15 +47,17 @@ pub struct SqliteStore {
 impl SqliteStore {
     /// Opens the log at `path`, or creates one if there is no file.
     ///
-    /// Any damage, even to one byte of one record, fails with [`StoreError::Damaged`]. The damaged row has to go,
-    /// because its id would keep an intact copy from being appended. [`salvage_log`] reads the other records for a new
-    /// log.
+    /// Any damage, even to one byte of one record, fails with [`StoreError::Damaged`]. The damaged
+    /// row has to go, because its id would keep an intact copy from being appended. [`salvage_log`]
+    /// reads the other records for a new log.
     ///
     /// # Errors
     ///
     /// - [`StoreError::Damaged`] as described above, and if only the write-ahead log is left
-    /// - [`StoreError::NotALog`] or [`StoreError::OtherFormat`] for a database of another program or version
-    /// - [`StoreError::NotWritable`] or [`StoreError::Full`], after which [`Self::open_read_only`] may still work
+    /// - [`StoreError::NotALog`] or [`StoreError::OtherFormat`] for a database of another program
+    ///   or version
+    /// - [`StoreError::NotWritable`] or [`StoreError::Full`], after which [`Self::open_read_only`]
+    ///   may still work
     /// - [`StoreError::Busy`] while another process repairs the log or keeps it locked
     /// - [`StoreError::OpenInOlder`] while an older version of Muster has it open
     /// - [`StoreError::Io`] for other failures of the system
@@ -81,8 +83,8 @@ impl SqliteStore {
         Ok(store)
     }
 
-    /// Opens the log at `path` for a caller who reads all records anyway. Nothing may be written until these have proved
-    /// complete and valid, and [`Self::check_file`] has passed.
+    /// Opens the log at `path` for a caller who reads all records anyway. Nothing may be written
+    /// until these have proved complete and valid, and [`Self::check_file`] has passed.
     pub(crate) fn open_unchecked(path: &Path) -> Result<Self, StoreError> {
         if !path.exists() {
             return Err(StoreError::Damaged { what: "its file is gone".to_owned() });
@@ -97,27 +99,31 @@ impl SqliteStore {
         check_tables(&file::open_read_only(path)?)
     }
 
-    /// Opens the log at `path` for reading only. It must be there. Damaged records are left in it; they don't verify.
+    /// Opens the log at `path` for reading only. It must be there. Damaged records are left in it;
+    /// they don't verify.
     pub fn open_read_only(path: &Path) -> Result<Self, StoreError> {
-        // A missing or unreadable file is an I/O error. SQLite's own error would be taken for `NotWritable`.
+        // A missing or unreadable file is an I/O error. SQLite's own error would be taken for
+        // `NotWritable`.
         File::open(path)?;
         let db = file::open_read_only(path)?;
         check_pages(&db)?;
         Self::new(db)
     }
 
-    /// Sets the key for marks: records appended from now on get a keyed hash, which spares later signature checks.
+    /// Sets the key for marks: records appended from now on get a keyed hash, which spares later
+    /// signature checks.
     #[must_use]
     pub fn with_local_key(mut self, key: LocalKey) -> Self {
         self.key = Some(key);
         self
     }
 
-    /// Puts a new log with `envelopes`, and with the unsent edits and local values of `salvaged`, in the place of the
-    /// damaged one at `path`.
+    /// Puts a new log with `envelopes`, and with the unsent edits and local values of `salvaged`,
+    /// in the place of the damaged one at `path`.
     ///
-    /// The damaged file, if there is one, is kept beside it under the name that is returned. Refused
-    /// ([`StoreError::Busy`]) while any process has the log open for writing: it would go on with the old file.
+    /// The damaged file, if there is one, is kept beside it under the name that is returned.
+    /// Refused ([`StoreError::Busy`]) while any process has the log open for writing: it would go
+    /// on with the old file.
     pub fn replace_with(
         path: &Path,
         envelopes: &[VerifiedEnvelope],
@@ -183,8 +189,8 @@ impl SqliteStore {
         !self.db.is_autocommit()
     }
 
-    /// Runs `work` in the current transaction, or in one of its own. `misuse_text` is the error text if the transaction
-    /// has already failed.
+    /// Runs `work` in the current transaction, or in one of its own. `misuse_text` is the error
+    /// text if the transaction has already failed.
     fn in_transaction<T>(
         &mut self,
         misuse_text: &'static str,

@@ -150,7 +150,8 @@ fn only_a_mark_of_this_device_replaces_signature_verification() {
     assert!(marked.verify(workspace, &key).is_ok());
     assert_eq!(marked.verify_fully(workspace), Err(EnvelopeFlaw::BadSignature));
 
-    // All other marks are rejected: those of another device, workspace, id or record, and a missing one.
+    // All other marks are rejected: those of another device, workspace, id or record, and a missing
+    // one.
     let bob = Identity::from_seed([2; 32]).local_key();
     let elsewhere = WorkspaceId::from_bytes([8; 32]);
     for mark in [

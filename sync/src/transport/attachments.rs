@@ -1,14 +1,15 @@
-//! Files attached to answers. They are encrypted, identified by the BLAKE3 hash of their ciphertext, stored beside the
-//! log, and fetched in pieces from peers that have them.
+//! Files attached to answers. They are encrypted, identified by the BLAKE3 hash of their
+//! ciphertext, stored beside the log, and fetched in pieces from peers that have them.
 //!
-//! The key of a file is part of the answer that refers to it, so exactly the readers of the answer can open the file: a
-//! blind review stays blind. The list of files isn't replicated: it follows from the answers that can be read here.
+//! The key of a file is part of the answer that refers to it, so exactly the readers of the answer
+//! can open the file: a blind review stays blind. The list of files isn't replicated: it follows
+//! from the answers that can be read here.
 //!
-//! **Invariant:** every byte is verified against the piece hashes of its file, and the piece hashes against the file's
-//! id. Missing and damaged files are reported as such and can be fetched again.
+//! **Invariant:** every byte is verified against the piece hashes of its file, and the piece hashes
+//! against the file's id. Missing and damaged files are reported as such and can be fetched again.
 //!
-//! [`WorkspaceFiles`] connects the disk ([`FileStore`]) with the protocol ([`FileExchange`]), and enforces the storage
-//! quotas.
+//! [`WorkspaceFiles`] connects the disk ([`FileStore`]) with the protocol ([`FileExchange`]), and
+//! enforces the storage quotas.
 
 mod bundle_files;
 mod references;
@@ -39,8 +40,8 @@ use crate::{
 
 /// Most bytes that the files of one member may use on this device.
 pub const QUOTA: u64 = 512 << 20;
-/// Most bytes of files that no readable answer refers to. A bundle can bring such files to a facilitator, for example
-/// those of answers that are still sealed here.
+/// Most bytes of files that no readable answer refers to. A bundle can bring such files to a
+/// facilitator, for example those of answers that are still sealed here.
 pub const UNREFERENCED_QUOTA: u64 = 256 << 20;
 
 /// Status on this device of a file that an answer refers to.
@@ -70,20 +71,22 @@ pub enum FileTask {
     DiskFailed(FileError),
 }
 
-/// The attached files of one workspace on this device: their storage, their quotas and their exchange.
+/// The attached files of one workspace on this device: their storage, their quotas and their
+/// exchange.
 #[derive(Debug)]
 pub struct WorkspaceFiles {
     file_store: FileStore,
     /// Complete files on this device, with their sizes.
     local_files: BTreeMap<FileId, u64>,
     damaged: BTreeSet<FileId>,
-    /// Files whose download was refused because it would exceed a quota. They aren't requested again in this run.
+    /// Files whose download was refused because it would exceed a quota. They aren't requested
+    /// again in this run.
     over_quota: BTreeSet<FileId>,
     /// Files of erased free text. They are kept only while something else refers to them.
     erased: BTreeSet<FileId>,
     references: FileReferences,
-    /// Set if the user can't read the notes of others. Their device then takes only files that it can open: it couldn't
-    /// tell when any other has to be erased.
+    /// Set if the user can't read the notes of others. Their device then takes only files that it
+    /// can open: it couldn't tell when any other has to be erased.
     takes_only_readable: bool,
     exchange: FileExchange,
     /// Local events that haven't been passed to `exchange` yet.
@@ -207,7 +210,8 @@ impl WorkspaceFiles {
         Ok(id)
     }
 
-    /// Stores a file like [`Self::attach_file`], but offers it to others only once a sent answer refers to it.
+    /// Stores a file like [`Self::attach_file`], but offers it to others only once a sent answer
+    /// refers to it.
     pub fn attach_to_draft(
         &self,
         member: MemberId,
@@ -248,7 +252,8 @@ impl WorkspaceFiles {
         self.file_store.delete_file(id)
     }
 
-    /// Deletes the files that `is_erased` selects, unless an answer refers to them. Deletes nothing while a review is unread.
+    /// Deletes the files that `is_erased` selects, unless an answer refers to them. Deletes nothing
+    /// while a review is unread.
     pub fn delete_unreferenced(
         &mut self,
         is_erased: impl Fn(&FileId) -> bool,
@@ -263,7 +268,8 @@ impl WorkspaceFiles {
         Ok(())
     }
 
-    /// Sets the files of erased free text. Returns whether one of them is here and has to be deleted.
+    /// Sets the files of erased free text. Returns whether one of them is here and has to be
+    /// deleted.
     pub fn set_erased(&mut self, erased: BTreeSet<FileId>) -> bool {
         self.erased = erased;
         self.local_files.keys().any(|it| self.is_erased(it))
@@ -273,12 +279,14 @@ impl WorkspaceFiles {
         self.erased.contains(id) && !self.references.references().contains_key(id)
     }
 
-    /// Returns whether this device doesn't take the file `id`, because nothing that the user can read refers to it.
+    /// Returns whether this device doesn't take the file `id`, because nothing that the user can
+    /// read refers to it.
     fn is_for_others(&self, id: &FileId) -> bool {
         self.takes_only_readable && !self.referenced_files().contains_key(id)
     }
 
-    /// Returns the local files that this device wouldn't take from a bundle, because they may be those of others.
+    /// Returns the local files that this device wouldn't take from a bundle, because they may be
+    /// those of others.
     pub fn files_for_others(&self) -> impl Iterator<Item = FileId> {
         self.local_files.keys().copied().filter(|it| self.is_for_others(it))
     }
@@ -322,8 +330,8 @@ impl WorkspaceFiles {
         Ok(true)
     }
 
-    /// Verifies every local file. Returns the damaged ones, including those found earlier that an answer still refers
-    /// to. They are requested again.
+    /// Verifies every local file. Returns the damaged ones, including those found earlier that an
+    /// answer still refers to. They are requested again.
     pub fn verify_files(&mut self) -> Result<BTreeSet<FileId>, FileError> {
         // Files that no answer refers to can't be fetched again, so they are reported only once.
         let is_referenced = |it: &&FileId| self.references.references().contains_key(it);
@@ -339,8 +347,8 @@ impl WorkspaceFiles {
                 Err(err) => return Err(err),
             }
         }
-        // Earlier damage is forgotten for files that are on disk again. The loop below records those that failed this
-        // time.
+        // Earlier damage is forgotten for files that are on disk again. The loop below records
+        // those that failed this time.
         self.damaged.retain(|it| !self.local_files.contains_key(it));
         for id in &damaged {
             self.refetch_damaged(*id);
@@ -360,8 +368,8 @@ impl WorkspaceFiles {
         self.take_tasks(now)
     }
 
-    /// Passes all queued inputs to the file exchange and performs its disk actions. Returns the tasks that are left for
-    /// the caller.
+    /// Passes all queued inputs to the file exchange and performs its disk actions. Returns the
+    /// tasks that are left for the caller.
     pub fn take_tasks(&mut self, now: Duration) -> Vec<FileTask> {
         while let Some(input) = self.inputs.pop_front() {
             for action in self.exchange.handle(&self.local_files, now, input) {
@@ -504,8 +512,8 @@ impl WorkspaceFiles {
             .fold(0, |sum, it| sum.saturating_add(*it))
     }
 
-    /// Returns whether `len` more bytes fit into the quota of file `id`: that of the member who attached it, or the
-    /// shared one if no readable answer refers to it.
+    /// Returns whether `len` more bytes fit into the quota of file `id`: that of the member who
+    /// attached it, or the shared one if no readable answer refers to it.
     fn has_room(&self, id: FileId, len: u64) -> bool {
         let (taken, quota) = if let Some(it) = self.references.references().get(&id) {
             (self.used_storage(it.member), QUOTA)

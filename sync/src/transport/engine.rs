@@ -1,6 +1,7 @@
 //! Replication without sockets, clock or randomness: `handle(now, Input) -> Vec<Action>`.
 //!
-//! Here an envelope is opaque: an id, its author and sequence number, and bytes that only the replica interprets.
+//! Here an envelope is opaque: an id, its author and sequence number, and bytes that only the
+//! replica interprets.
 //!
 //! - [`wire`]: the messages as bytes
 //! - [`peers`]: which devices this one is or should be connected to

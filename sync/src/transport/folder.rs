@@ -1,5 +1,5 @@
-//! Exchange through a folder that a cloud service, a file share or a stick carries between devices. A backup is such a
-//! folder that only one device writes.
+//! Exchange through a folder that a cloud service, a file share or a stick carries between devices.
+//! A backup is such a folder that only one device writes.
 //!
 //! ```text
 //! muster-<workspace:8>/readme.txt
@@ -13,7 +13,8 @@
 //!   requests/<hash:16>.muster        a request to join, perhaps with a reply
 //! ```
 //!
-//! The first five kinds are [bundles](crate::format::bundle). Their names only help people: a reader judges by content.
+//! The first five kinds are [bundles](crate::format::bundle). Their names only help people: a
+//! reader judges by content.
 //!
 //! [`FolderSync`] holds the rules and does no I/O. Its caller takes *turns*, each with these steps:
 //!
@@ -22,11 +23,12 @@
 //! 3. write the replica's due operations, and call [`FolderSync::answer_requests`];
 //! 4. perform the actions of [`FolderSync::next_batch`] and report each one, until there are none.
 //!
-//! The folder may delay, reorder, cut, rename, duplicate and lose files. So a device doesn't remember what it has
-//! written, but compares what it has with what the folder holds now, and writes the difference.
+//! The folder may delay, reorder, cut, rename, duplicate and lose files. So a device doesn't
+//! remember what it has written, but compares what it has with what the folder holds now, and
+//! writes the difference.
 //!
-//! **Invariant:** a file is written once, in the writer's own subfolder. It is deleted only when other files hold all
-//! of its records. A missing or damaged file never changes the replica.
+//! **Invariant:** a file is written once, in the writer's own subfolder. It is deleted only when
+//! other files hold all of its records. A missing or damaged file never changes the replica.
 
 mod backup;
 mod joining;
@@ -120,9 +122,11 @@ pub enum FolderError {
         path: PathBuf,
         problem: FolderProblem,
     },
-    /// It holds nothing of the ticket's workspace: it is another folder, or its content hasn't arrived yet.
+    /// It holds nothing of the ticket's workspace: it is another folder, or its content hasn't
+    /// arrived yet.
     NotThisWorkspace(PathBuf),
-    /// Nothing can be restored from it, because the files with its keys are damaged or haven't arrived.
+    /// Nothing can be restored from it, because the files with its keys are damaged or haven't
+    /// arrived.
     Incomplete(PathBuf),
     /// It lies in the data folder, and would be lost with it.
     InsideDataFolder(PathBuf),
@@ -168,7 +172,8 @@ pub struct SkippedFile {
 }
 
 impl SkippedFile {
-    /// Returns whether it may hold changes of `device`: it is that device's subfolder, or a file of Muster in it.
+    /// Returns whether it may hold changes of `device`: it is that device's subfolder, or a file of
+    /// Muster in it.
     pub fn is_from(&self, device: DeviceId) -> bool {
         let subfolder = match self.path.split_once('/') {
             Some(_) if !self.path.contains(".muster") => return false,
@@ -178,8 +183,9 @@ impl SkippedFile {
         subfolder.eq_ignore_ascii_case(&subfolder_name(device))
     }
 
-    /// Returns whether waiting won't help: the file can never be read, or hasn't changed for a day. Files that aren't
-    /// downloaded never are: they come in hundreds, so the folder's status counts them instead.
+    /// Returns whether waiting won't help: the file can never be read, or hasn't changed for a day.
+    /// Files that aren't downloaded never are: they come in hundreds, so the folder's status counts
+    /// them instead.
     pub fn is_overdue(&self, now: Timestamp) -> bool {
         use FileFlaw::{Foreign, Newer, NotAFile, TooLarge};
         [Foreign, TooLarge, NotAFile, Newer].contains(&self.flaw)
@@ -196,7 +202,8 @@ pub struct FileStamp {
     pub modified: u64,
 }
 
-/// Files of a workspace's folder, by their path below it. The value is `None` for anything but a regular file.
+/// Files of a workspace's folder, by their path below it. The value is `None` for anything but a
+/// regular file.
 pub type FolderListing = BTreeMap<String, Option<FileStamp>>;
 
 /// Files that were read, by their path: the content of each, or the reason why there is none.
@@ -231,7 +238,8 @@ pub struct FolderSync {
     files: BTreeMap<String, KnownFile>,
     /// Time since which this device has had something to write.
     pending_since: Option<Timestamp>,
-    /// Time since which the folder has lacked records or attached files that their authors should have written.
+    /// Time since which the folder has lacked records or attached files that their authors should
+    /// have written.
     lacking_since: Option<Timestamp>,
     /// Digest of the replica and number of its attached files when there was last nothing to write.
     current_at: Option<(RootDigest, usize)>,
@@ -241,7 +249,8 @@ pub struct FolderSync {
     own_envelopes: u64,
     /// Time at which this device last wrote a file.
     written: Option<Timestamp>,
-    /// Paths of receipts and move notices that don't count: they were copied from another folder, or dismissed.
+    /// Paths of receipts and move notices that don't count: they were copied from another folder,
+    /// or dismissed.
     disregarded: BTreeSet<String>,
     /// Whether this device hasn't written a receipt since the user added the folder.
     owes_receipt: bool,
@@ -258,7 +267,8 @@ struct KnownFile {
     stamp: Option<FileStamp>,
     /// Time at which it was first seen with this stamp.
     since: Timestamp,
-    /// Time at which this device decided to write its content anew and delete it. It no longer counts as present.
+    /// Time at which this device decided to write its content anew and delete it. It no longer
+    /// counts as present.
     retired: Option<Timestamp>,
     /// Time at which it was last read or written; `None` if it is to be read again.
     checked: Option<Timestamp>,
@@ -370,7 +380,8 @@ impl FolderSync {
         }
     }
 
-    /// Continues with the `stored` knowledge of a folder, which an older version of Muster may have written.
+    /// Continues with the `stored` knowledge of a folder, which an older version of Muster may have
+    /// written.
     pub fn resume(kind: FolderKind, stored: &[u8]) -> Self {
         let Some(mut sync) = decode_exact::<Self>(stored) else {
             return Self { had_unknown_files: true, ..Self::new(kind) };
@@ -387,7 +398,8 @@ impl FolderSync {
         self.kind
     }
 
-    /// Lets the next turn read all files again, because a failing drive can damage one without changing its stamp.
+    /// Lets the next turn read all files again, because a failing drive can damage one without
+    /// changing its stamp.
     pub fn check_all_files(&mut self) {
         self.files.values_mut().for_each(|it| it.checked = None);
     }
@@ -397,14 +409,15 @@ impl FolderSync {
         self.written
     }
 
-    /// Returns whether the folder held everything at the last turn that this device has to put there now.
-    /// `attachment_count` is the number of attached files on this device.
+    /// Returns whether the folder held everything at the last turn that this device has to put
+    /// there now. `attachment_count` is the number of attached files on this device.
     pub fn is_current(&self, replica: &Replica, attachment_count: usize) -> bool {
         self.current_at == Some((replica.index().root_digest(), attachment_count))
             && !replica.has_unsent_changes()
     }
 
-    /// Returns whether the folder lacked changes at the last turn that their authors are expected to write.
+    /// Returns whether the folder lacked changes at the last turn that their authors are expected
+    /// to write.
     pub fn awaits_colleagues(&self) -> bool {
         self.lacking_since.is_some()
     }
@@ -424,7 +437,8 @@ impl FolderSync {
         self.bundles().any(|it| it.attachments.contains(id))
     }
 
-    /// Returns the devices that use the folder as a shared one: they have written a receipt to it, and haven't moved.
+    /// Returns the devices that use the folder as a shared one: they have written a receipt to it,
+    /// and haven't moved.
     pub fn writers(&self) -> BTreeSet<DeviceId> {
         let moved: BTreeSet<DeviceId> = self.moves().map(|(device, _)| device).collect();
         let authors = self.regarded_files().filter_map(|it| Some(it.bundle()?.receipt?.0));
@@ -452,7 +466,8 @@ impl FolderSync {
     }
 }
 
-/// Returns the name of the folder that holds the files of `workspace`, inside the one that the user chose.
+/// Returns the name of the folder that holds the files of `workspace`, inside the one that the user
+/// chose.
 pub fn root_name(workspace: WorkspaceId) -> String {
     format!("{ROOT_PREFIX}{}", hex_prefix(workspace.as_bytes(), 4))
 }
@@ -462,7 +477,8 @@ pub fn subfolder_name(device: DeviceId) -> String {
     hex_prefix(device.as_bytes(), 8)
 }
 
-/// Returns the path of the placeholder that iCloud keeps for the file at `path` while that isn't downloaded.
+/// Returns the path of the placeholder that iCloud keeps for the file at `path` while that isn't
+/// downloaded.
 pub fn placeholder_path(path: &str) -> String {
     match path.rsplit_once('/') {
         Some((subfolder, name)) => format!("{subfolder}/.{name}.icloud"),
@@ -470,7 +486,8 @@ pub fn placeholder_path(path: &str) -> String {
     }
 }
 
-/// Returns the path of the file of Muster that the placeholder at `path` stands for; `None` if it is no such placeholder.
+/// Returns the path of the file of Muster that the placeholder at `path` stands for; `None` if it
+/// is no such placeholder.
 pub(crate) fn path_behind_placeholder(path: &str) -> Option<String> {
     let (subfolder, name) = path.split_at_checked(path.rfind('/').map_or(0, |it| it + 1))?;
     let name = name.strip_prefix('.')?.strip_suffix(".icloud")?;
@@ -482,7 +499,8 @@ fn hex_prefix(bytes: &[u8; 32], count: usize) -> String {
     data_encoding::HEXLOWER.encode(bytes.get(..count).unwrap_or(bytes))
 }
 
-/// Returns whether `duration_ms` lie between `since` and `now`. A clock that was set back makes no wait longer.
+/// Returns whether `duration_ms` lie between `since` and `now`. A clock that was set back makes no
+/// wait longer.
 fn has_passed(duration_ms: u64, since: Timestamp, now: Timestamp) -> bool {
     now.0.abs_diff(since.0) >= duration_ms
 }

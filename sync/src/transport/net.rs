@@ -1,9 +1,10 @@
-//! Network access through an iroh endpoint that sends nothing unless there is a device to connect to.
+//! Network access through an iroh endpoint that sends nothing unless there is a device to connect
+//! to.
 //!
-//! **Invariant:** only this module and its submodules name iroh. They use no public name servers or port mapping, and
-//! no relays except those in the [`NetworkPolicy`] that a user chose. Packets go only to given addresses and, where
-//! discovery is allowed, to addresses found on this network. In [`NetworkMode::Lan`] they stay on this network, in
-//! [`NetworkMode::Loopback`] on this machine.
+//! **Invariant:** only this module and its submodules name iroh. They use no public name servers or
+//! port mapping, and no relays except those in the [`NetworkPolicy`] that a user chose. Packets go
+//! only to given addresses and, where discovery is allowed, to addresses found on this network. In
+//! [`NetworkMode::Lan`] they stay on this network, in [`NetworkMode::Loopback`] on this machine.
 
 mod connection;
 
@@ -140,8 +141,8 @@ pub struct NetworkEndpoint {
 }
 
 impl NetworkEndpoint {
-    /// Opens sockets. `service` is the name ([`service_name`]) under which the workspace's devices discover each other
-    /// on this network. Without a name, discovery is off.
+    /// Opens sockets. `service` is the name ([`service_name`]) under which the workspace's devices
+    /// discover each other on this network. Without a name, discovery is off.
     pub async fn bind(
         secret: [u8; 32],
         policy: impl Into<NetworkPolicy>,
@@ -234,7 +235,8 @@ impl NetworkEndpoint {
         self.health.borrow().clone()
     }
 
-    /// Returns a receiver that is notified of new addresses of this device and of changes of [`Self::health`].
+    /// Returns a receiver that is notified of new addresses of this device and of changes of
+    /// [`Self::health`].
     pub fn watch_changes(&self) -> watch::Receiver<NetworkHealth> {
         self.health.subscribe()
     }
@@ -245,13 +247,14 @@ impl NetworkEndpoint {
         self.search_again();
     }
 
-    /// Notes the number of connected devices. Without any, the endpoint soon stops looking for its public address.
+    /// Notes the number of connected devices. Without any, the endpoint soon stops looking for its
+    /// public address.
     pub fn set_peer_count(&self, count: usize) {
         self.peer_count.send_replace(count);
     }
 
-    /// Sets the endpoints that may open a sync connection. Others are rejected before any of their data is read. The
-    /// caller closes existing connections.
+    /// Sets the endpoints that may open a sync connection. Others are rejected before any of their
+    /// data is read. The caller closes existing connections.
     pub fn allow_members(&self, endpoints: BTreeSet<[u8; 32]>) {
         self.access.send_modify(|it| it.members = endpoints);
     }
@@ -268,8 +271,8 @@ impl NetworkEndpoint {
         }
     }
 
-    /// Opens a sync connection to a device, at `address` and its other known addresses. The caller has to send first:
-    /// the peer notices the connection only then.
+    /// Opens a sync connection to a device, at `address` and its other known addresses. The caller
+    /// has to send first: the peer notices the connection only then.
     pub async fn connect(&self, address: &DeviceAddress) -> Result<PeerConnection, NetError> {
         let target = self.endpoint_addr(address)?;
         let dial = async {
@@ -318,7 +321,8 @@ impl NetworkEndpoint {
         reply.ok().ok_or(NetError::TimedOut)?
     }
 
-    /// Sends an introduction of at most [`MAX_INTRODUCTION`] bytes, and returns once the device has accepted it.
+    /// Sends an introduction of at most [`MAX_INTRODUCTION`] bytes, and returns once the device has
+    /// accepted it.
     pub async fn introduce(
         &self,
         address: &DeviceAddress,
@@ -362,15 +366,17 @@ impl NetworkEndpoint {
             |it: &&SocketAddr| network_policy::may_be_dialled(self.policy.mode, it, &own);
         let sockets = address.sockets.iter().filter(may_be_dialled).copied().map(TransportAddr::Ip);
         let target = EndpointAddr::new(id).with_addrs(sockets);
-        // The device may have moved since it gave its address, so it is looked for at every allowed relay, and no other.
+        // The device may have moved since it gave its address, so it is looked for at every allowed
+        // relay, and no other.
         let relays = self.relays.iter().filter_map(|it| it.as_str().parse().ok());
         Ok(target.with_addrs(relays.chain(self.policy.old_relay_urls()).map(TransportAddr::Relay)))
     }
 
-    /// Closes all connections and sockets, and notifies the peers. `round_trip` is the longest round-trip time to any
-    /// of them.
+    /// Closes all connections and sockets, and notifies the peers. `round_trip` is the longest
+    /// round-trip time to any of them.
     ///
-    /// Unresponsive peers aren't waited for: iroh would do so for seconds, even after a cancelled attempt to connect.
+    /// Unresponsive peers aren't waited for: iroh would do so for seconds, even after a cancelled
+    /// attempt to connect.
     pub async fn close(&self, round_trip: Duration) {
         let time_limit = CLOSE_TIMEOUT + round_trip.min(MAX_ROUND_TRIP) * CLOSE_ROUND_TRIPS;
         let endpoint = self.endpoint.clone();
@@ -387,9 +393,11 @@ impl NetworkEndpoint {
     }
 }
 
-/// Returns whether `new` has an address that shows this device to be in another network than `old` does.
+/// Returns whether `new` has an address that shows this device to be in another network than `old`
+/// does.
 ///
-/// A public IPv4 address doesn't show that. It is the router's, and is known only while the relay is probed.
+/// A public IPv4 address doesn't show that. It is the router's, and is known only while the relay
+/// is probed.
 pub fn is_in_new_network(old: &DeviceAddress, new: &DeviceAddress) -> bool {
     let mut own = new.sockets.iter().map(SocketAddr::ip);
     own.any(|ip| {

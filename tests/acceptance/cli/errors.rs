@@ -1,5 +1,5 @@
-//! Errors at the start of a command: no display, no writable folder, a second instance, unknown arguments.
-//! Each prints one sentence, returns the documented exit code and changes nothing.
+//! Errors at the start of a command: no display, no writable folder, a second instance, unknown
+//! arguments. Each prints one sentence, returns the documented exit code and changes nothing.
 
 use std::{fmt::Write as _, fs};
 
@@ -14,8 +14,8 @@ fn device(temp_dir: &tempfile::TempDir) -> Device {
     Device::new(temp_dir.path().join("ana"))
 }
 
-/// Checks that each command fails with one sentence and at most one remedy. `expected` lists the exit codes and
-/// sentences.
+/// Checks that each command fails with one sentence and at most one remedy. `expected` lists the
+/// exit codes and sentences.
 fn check_errors(device: &Device, commands: &[&[&str]], expected: &Expect) {
     let mut text = String::new();
     let folder = device.dir.parent().unwrap().to_str().unwrap();
@@ -224,7 +224,8 @@ fn serve_waits_for_the_process_that_has_the_network() {
 fn a_second_process_can_edit_but_only_the_first_uses_the_network() {
     let team = Team::new(&[]);
     let Team { ana, ben, .. } = &team;
-    // `online` is the first process. Each further command of Ana runs as a second process on the same data directory.
+    // `online` is the first process. Each further command of Ana runs as a second process on the
+    // same data directory.
     let online = ana.serve();
     assert!(ana.run_online(&["sync"]).contains("Another Muster is running here"));
     // Changes of the second process are sent by the first.

@@ -1,5 +1,5 @@
-//! Input of commands: levels have the same numbers everywhere, lists and days can be written in several ways, and
-//! invalid values are refused with an explanation.
+//! Input of commands: levels have the same numbers everywhere, lists and days can be written in
+//! several ways, and invalid values are refused with an explanation.
 
 use std::fs;
 

@@ -1,4 +1,5 @@
-//! The command line leads: a user who runs only the step that each command names gets through a review.
+//! The command line leads: a user who runs only the step that each command names gets through a
+//! review.
 
 use std::fs;
 
@@ -35,7 +36,8 @@ impl User {
         output.out
     }
 
-    /// Runs the named steps until one begins with `stop`. Returns the first words of those that were run.
+    /// Runs the named steps until one begins with `stop`. Returns the first words of those that
+    /// were run.
     fn follow_until(&mut self, stop: &str) -> Vec<String> {
         let mut steps = Vec::new();
         loop {

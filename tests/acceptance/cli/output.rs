@@ -1,5 +1,5 @@
-//! Output of commands: they name the objects they change, show what a decision needs, and distinguish sealed
-//! answers from missing ones. Errors name the cause and a remedy.
+//! Output of commands: they name the objects they change, show what a decision needs, and
+//! distinguish sealed answers from missing ones. Errors name the cause and a remedy.
 
 use std::fs;
 

@@ -20,7 +20,8 @@ fn arguments(line: &str) -> Vec<&str> {
     words.skip(1).collect()
 }
 
-/// Runs a command in `folder` with automatic sync, on this computer only. It must succeed without a warning.
+/// Runs a command in `folder` with automatic sync, on this computer only. It must succeed without a
+/// warning.
 fn run(device: &Device, folder: &Path, args: &[&str]) -> String {
     let mut program = device.program(&[&["--bind", "127.0.0.1"], args].concat());
     let output = program.current_dir(folder).env_remove("MUSTER_SYNC").output().unwrap();

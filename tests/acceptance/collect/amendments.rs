@@ -1,5 +1,5 @@
-//! Amendments: late submissions can be accepted and a removed person's answers taken out, until the review is signed or
-//! closed. Every view of the result says so.
+//! Amendments: late submissions can be accepted and a removed person's answers taken out, until the
+//! review is signed or closed. Every view of the result says so.
 
 use muster_model::{
     content::edit::Edit,

@@ -1,5 +1,5 @@
-//! Blind reviews: no respondent's device can decrypt another's answer before the reveal. Afterwards all
-//! members see all answers.
+//! Blind reviews: no respondent's device can decrypt another's answer before the reveal. Afterwards
+//! all members see all answers.
 
 use muster_core::text::advice::english_refusal;
 use muster_model::{
@@ -160,7 +160,8 @@ fn respondents_can_read_each_other_only_after_the_reveal() {
 #[test]
 fn output_does_not_depend_on_the_answers_of_others() {
     let team = Team::new(&["--blind"]);
-    // A facilitator's answers travel without a submission, whose time would differ between the copies.
+    // A facilitator's answers travel without a submission, whose time would differ between the
+    // copies.
     team.ana.promote(&["Cleo"]);
     team.cleo.sync_with(&team.ana);
     // Cleo begins before the copies are made, because the history has the time of that.
@@ -253,8 +254,8 @@ fn a_report_names_a_former_facilitator_who_could_read_early() {
     assert!(sentence.contains("Ben") && !sentence.contains("Cleo"), "{sentence}");
 }
 
-/// Returns Ana's device with a blind review in which the guest Gus has answered, with [`BENS_NOTE`]. A colleague is
-/// invited, so there is a person to hide the answer from.
+/// Returns Ana's device with a blind review in which the guest Gus has answered, with
+/// [`BENS_NOTE`]. A colleague is invited, so there is a person to hide the answer from.
 fn blind_review_with_guest() -> (tempfile::TempDir, Device) {
     let (folder, ana) = start_review(FRAMEWORK);
     ana.ok(&["review", "delete"]);

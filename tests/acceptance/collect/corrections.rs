@@ -1,5 +1,5 @@
-//! Corrections by command line on two devices: renaming, changing due dates, and removing reviews and
-//! answers.
+//! Corrections by command line on two devices: renaming, changing due dates, and removing reviews
+//! and answers.
 
 use muster_model::{review::RestoreReview, series::CreateAssessment};
 use serde_json::{Value, json};
@@ -128,7 +128,8 @@ fn an_answer_names_its_review_if_several_are_open_and_equal_titles_give_a_warnin
     assert!(ana.run(&answer).err.contains("In “2027 H1” ("), "the id tells them apart");
 }
 
-/// Returns the respondent, question and level of each answer that `device` reads in its current review.
+/// Returns the respondent, question and level of each answer that `device` reads in its current
+/// review.
 fn levels_on(device: &Device) -> Vec<String> {
     let synced = device.snapshot();
     let review = device.review();

@@ -1,4 +1,5 @@
-//! A respondent is told that they are done only once a facilitator has their answers, and replies by file are small.
+//! A respondent is told that they are done only once a facilitator has their answers, and replies
+//! by file are small.
 
 use std::{fs, path::Path};
 

@@ -1,4 +1,5 @@
-//! An ordinary week with the defaults: second thoughts, a forwarded invitation, a leaver and a lost laptop.
+//! An ordinary week with the defaults: second thoughts, a forwarded invitation, a leaver and a lost
+//! laptop.
 
 use std::fs;
 

@@ -1,5 +1,5 @@
-//! Evidence: links and attached files. Files are encrypted, fetched from any device that has them, and reported if they
-//! are missing or damaged. A passphrase can protect the key file of a device.
+//! Evidence: links and attached files. Files are encrypted, fetched from any device that has them,
+//! and reported if they are missing or damaged. A passphrase can protect the key file of a device.
 
 use std::{collections::BTreeSet, fs, path::PathBuf};
 

@@ -1,4 +1,5 @@
-//! Mistakes that concern a whole review: a wrong result that was signed, a trial, a forgotten person, a wrong framework.
+//! Mistakes that concern a whole review: a wrong result that was signed, a trial, a forgotten
+//! person, a wrong framework.
 
 use std::fs;
 

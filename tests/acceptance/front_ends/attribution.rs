@@ -1,4 +1,5 @@
-//! Respondents are told who reads their answers, and no answer is shown as that of a person who didn't give it.
+//! Respondents are told who reads their answers, and no answer is shown as that of a person who
+//! didn't give it.
 
 use std::{fs, path::Path};
 
@@ -160,7 +161,8 @@ fn an_imported_review_is_shown_as_its_source_with_its_targets() {
     assert_eq!(ana.json(&["answer", "--confirm"])["confirmed"], 0);
 }
 
-/// Returns the text of Sue's interview, at a question that was decided last time and that Dora and Eli have answered.
+/// Returns the text of Sue's interview, at a question that was decided last time and that Dora and
+/// Eli have answered.
 fn second_interview(locale: Locale, unfold: &str) -> String {
     let folder = tempfile::tempdir().unwrap();
     let ana = start(folder.path(), "--open");

@@ -1,6 +1,8 @@
-//! Differences between two snapshots of a workspace, without what differs by chance: new ids and exact times.
+//! Differences between two snapshots of a workspace, without what differs by chance: new ids and
+//! exact times.
 //!
-//! They are found in the `Debug` output of the whole snapshot, so a new field is compared without a change here.
+//! They are found in the `Debug` output of the whole snapshot, so a new field is compared without a
+//! change here.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -17,7 +19,8 @@ use super::window::offline;
 
 const HOUR_MS: u64 = 3_600_000;
 
-/// Lines that were added (a positive count) or removed (a negative one). Each is a value with the path to it.
+/// Lines that were added (a positive count) or removed (a negative one). Each is a value with the
+/// path to it.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Changes(BTreeMap<String, i32>);
 
@@ -97,7 +100,8 @@ pub(super) fn read_workspace(data_dir: &Path) -> Workspace {
     Workspace::clone(node_state.workspaces.values().next().unwrap().workspace.unredacted())
 }
 
-/// Returns one line for each value of the snapshot, such as `reviews: ReviewId(1a2b3c4d): Review secrecy: Blind`.
+/// Returns one line for each value of the snapshot, such as
+/// `reviews: ReviewId(1a2b3c4d): Review secrecy: Blind`.
 fn flatten(workspace: &Workspace, ignored: &[String]) -> Vec<String> {
     let founded = workspace.events[0].at;
     let text = format!("{:#?}", without_derived_values(workspace));
@@ -131,7 +135,8 @@ fn flatten(workspace: &Workspace, ignored: &[String]) -> Vec<String> {
     lines
 }
 
-/// Removes large values that follow from the others. A framework is compared by its hash, in its assessments.
+/// Removes large values that follow from the others. A framework is compared by its hash, in its
+/// assessments.
 fn without_derived_values(workspace: &Workspace) -> Workspace {
     let mut workspace = workspace.clone();
     workspace.frameworks.clear();
@@ -142,7 +147,8 @@ fn without_derived_values(workspace: &Workspace) -> Workspace {
     workspace
 }
 
-/// Rounds a time down to hours, so that only a period such as the validity of a ticket makes a difference.
+/// Rounds a time down to hours, so that only a period such as the validity of a ticket makes a
+/// difference.
 fn hours_since(start: Timestamp, millis: &str) -> String {
     match Timestamp(millis.parse().unwrap()) {
         muster_model::control::Invite::WHILE_COLLECTING => "while collecting".to_owned(),

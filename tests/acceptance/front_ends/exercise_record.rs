@@ -1,4 +1,5 @@
-//! The highest tier needs the dated record of an exercise, which both front ends attach to an answer.
+//! The highest tier needs the dated record of an exercise, which both front ends attach to an
+//! answer.
 
 use std::{fs, path::PathBuf};
 

@@ -16,9 +16,11 @@ use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_window::{app::App, files};
 use muster_window_tests::{drop_file, open_with_node};
 
-/// Pause between two frames while the window works in the background. Its node ends the pause early.
+/// Pause between two frames while the window works in the background. Its node ends the pause
+/// early.
 const PAUSE: Duration = Duration::from_millis(25);
-/// Number of pauses before a wait fails: a minute. A change in one page can fail many rows, and each waits that long.
+/// Number of pauses before a wait fails: a minute. A change in one page can fail many rows, and
+/// each waits that long.
 const MAX_PAUSES: usize = 2_400;
 
 const FIELDS: &[Role] = &[Role::TextInput, Role::MultilineTextInput];
@@ -152,8 +154,8 @@ impl Window {
         assert!(self.happens(condition), "“{expected}” is missing: {}", self.describe());
     }
 
-    /// Returns the control called `name`, or else one whose name contains it. Of several it returns the last, which
-    /// is in the dialog if one is open.
+    /// Returns the control called `name`, or else one whose name contains it. Of several it returns
+    /// the last, which is in the dialog if one is open.
     fn find<'a>(&'a self, roles: &'static [Role], name: &'a str) -> Option<Node<'a>> {
         let last = |by: By<'a>| {
             self.0.query_all(by.predicate(move |it| roles.contains(&it.role()))).next_back()

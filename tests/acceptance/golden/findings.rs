@@ -1,4 +1,5 @@
-//! The findings, checks and actions that 0.3.0 copied from review to review are in the one list, once each.
+//! The findings, checks and actions that 0.3.0 copied from review to review are in the one list,
+//! once each.
 
 use muster_system::local_time::today;
 use serde_json::{Value, json};
@@ -29,7 +30,8 @@ pub(super) fn describe_list(device: &Device) -> Vec<String> {
     lines
 }
 
-/// Finishes the running review, and so many further ones in its edition that those of 0.3.0 are unread.
+/// Finishes the running review, and so many further ones in its edition that those of 0.3.0 are
+/// unread.
 fn move_on(device: &Device) {
     if device.review().can_be_amended() {
         offline(device, &["review", "finish", "--yes"]);
@@ -47,8 +49,8 @@ fn move_on(device: &Device) {
     assert!(device.snapshot().workspace.reviews[&last].is_unread());
 }
 
-/// Returns the list without the findings that today's reviews add for their worst gaps. None may repeat a subject, or
-/// take an action from another finding.
+/// Returns the list without the findings that today's reviews add for their worst gaps. None may
+/// repeat a subject, or take an action from another finding.
 fn describe_old_list(device: &Device, expected: &[&str]) -> Vec<String> {
     let findings = device.findings();
     let mut lines = describe_list(device);

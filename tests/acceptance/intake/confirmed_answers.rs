@@ -1,8 +1,9 @@
-//! Law 14: no answer is recorded that its person didn't give or confirm, unless the lead confirmed it for them with their
-//! words in view.
+//! Law 14: no answer is recorded that its person didn't give or confirm, unless the lead confirmed
+//! it for them with their words in view.
 //!
-//! Guests reply in random ways to a series of reviews, stay silent or leave, and findings are fixed in between. The test
-//! notes what each has said, and the recorded answers must be exactly those. `MUSTER_SERIES` sets the number of series.
+//! Guests reply in random ways to a series of reviews, stay silent or leave, and findings are fixed
+//! in between. The test notes what each has said, and the recorded answers must be exactly those.
+//! `MUSTER_SERIES` sets the number of series.
 
 use std::{collections::BTreeMap, fs, path::PathBuf};
 
@@ -64,7 +65,8 @@ impl Series {
         path.display().to_string()
     }
 
-    /// Returns random lines about the questions, the levels that they give, and those of `last` that they don't mention.
+    /// Returns random lines about the questions, the levels that they give, and those of `last`
+    /// that they don't mention.
     fn draw_lines(&mut self, last: &Levels) -> (String, Levels, Levels) {
         let mut lines = Vec::new();
         let mut given = Levels::new();

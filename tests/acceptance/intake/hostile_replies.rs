@@ -1,4 +1,5 @@
-//! Files that arrive as replies take limited time and memory, and an older reply never replaces a newer one.
+//! Files that arrive as replies take limited time and memory, and an older reply never replaces a
+//! newer one.
 
 use std::{fs, path::PathBuf};
 
@@ -138,7 +139,8 @@ fn pipes_and_links_in_a_folder_are_not_read() {
 fn an_import_that_fails_at_its_last_reply_changes_nothing() {
     let review = GuestReview::new();
     review.write("replies/1.csv", "question,level\nS1,2\n");
-    // The kind of evidence is stored with the level. Each is valid, but together they exceed the size of one change.
+    // The kind of evidence is stored with the level. Each is valid, but together they exceed the
+    // size of one change.
     let piece = |it| {
         format!("muster-evidence/1 {}", json!({ "link": format!("{it}"), "kind": "x".repeat(100) }))
     };

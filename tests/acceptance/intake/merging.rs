@@ -13,8 +13,8 @@ use rust_xlsxwriter::Workbook;
 use super::mapped_tables::write;
 use crate::support::devices::{Device, FRAMEWORK, start_review};
 
-/// A question, the answer before the import, the imported one, and the answer afterwards. An answer is a level and
-/// perhaps a note.
+/// A question, the answer before the import, the imported one, and the answer afterwards. An answer
+/// is a level and perhaps a note.
 const CASES: [[&str; 4]; 6] = [
     ["S1", "", "3", "3"],
     ["S2", "2 old", "3", "3 old"],
@@ -33,7 +33,8 @@ enum Route {
 }
 
 impl Route {
-    /// Writes the answers of the person called `name`. A table has a column for notes only if there are any.
+    /// Writes the answers of the person called `name`. A table has a column for notes only if there
+    /// are any.
     fn write(self, ana: &Device, name: &str, rows: &[(&str, &str, &str)]) -> String {
         let width = if rows.iter().all(|(_, _, note)| note.is_empty()) { 2 } else { 3 };
         let lines =

@@ -1,7 +1,7 @@
 //! Requests to guests by mail or sheet.
 //!
-//! Each carries a code, by which a reply is assigned to its guest and review. Importing a reply again changes nothing,
-//! and newer answers aren't replaced without a confirmation.
+//! Each carries a code, by which a reply is assigned to its guest and review. Importing a reply
+//! again changes nothing, and newer answers aren't replaced without a confirmation.
 
 use std::{fs, path::Path};
 
@@ -11,7 +11,8 @@ use muster_intake::response::{IntakeContext, preview::IntakePreview};
 
 use crate::support::{devices::Device, in_process::only_workspace};
 
-/// Returns a review with two guests: Jana answers one dimension, Ben all of them. Their addresses are known.
+/// Returns a review with two guests: Jana answers one dimension, Ben all of them. Their addresses
+/// are known.
 pub(crate) fn review_with_guests(folder: &Path) -> Device {
     let ana = Device::new(folder.join("ana"));
     ana.create_org("Harbour", "Ana Sommer");
@@ -44,8 +45,8 @@ fn decode_email(outgoing: &str) -> String {
     String::from_utf8(bytes).unwrap().replace("\r\n", "\n")
 }
 
-/// Returns a reply that quotes `request`. Each of `answers` is a question and the text typed after its prompt, such as
-/// “S1 Budget:”.
+/// Returns a reply that quotes `request`. Each of `answers` is a question and the text typed after
+/// its prompt, such as “S1 Budget:”.
 fn reply(request: &str, from: &str, answers: &[(&str, &str)]) -> String {
     let mut quoted = String::new();
     for line in request.lines() {
@@ -97,7 +98,8 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
         "{reminder}"
     );
 
-    // The name of the sender doesn't matter: the mail carries the code of the request, and has her address.
+    // The name of the sender doesn't matter: the mail carries the code of the request, and has her
+    // address.
     fs::create_dir(&replies).unwrap();
     let answers = [("S1", "3, two vacancies"), ("S2", "2 or 3")];
     fs::write(
@@ -195,7 +197,8 @@ fn a_reply_that_answers_every_question_is_submitted_automatically() {
     ana.ok(&["review", "end", "--yes"]);
 }
 
-/// Returns a mail that Ben sent today, at this second of the day, in reply to the request with `code`.
+/// Returns a mail that Ben sent today, at this second of the day, in reply to the request with
+/// `code`.
 fn mail_of_today(code: &str, second: usize, text: &str) -> String {
     let today = clock::now().date().to_string();
     let [year, month, day] = today.split('-').collect::<Vec<_>>()[..] else { panic!("{today}") };

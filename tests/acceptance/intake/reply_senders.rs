@@ -1,5 +1,5 @@
-//! A reply belongs to the person who was asked: by their secret code and, for a mail, by their address. When in doubt,
-//! the import asks and changes nothing.
+//! A reply belongs to the person who was asked: by their secret code and, for a mail, by their
+//! address. When in doubt, the import asks and changes nothing.
 
 use std::fs;
 

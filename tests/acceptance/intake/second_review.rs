@@ -146,7 +146,8 @@ fn in_a_form_with_the_tick_only_the_tick_keeps_the_rest() {
         ana.ok(&["ask", "--form", tool, "--language", language, "--force", "--out", &path]);
         assert!(fs::read_to_string(path).unwrap().contains(title));
     }
-    // The headings are those of Google Forms, of Microsoft Forms in German, and of LimeSurvey with its codes.
+    // The headings are those of Google Forms, of Microsoft Forms in German, and of LimeSurvey with
+    // its codes.
     for (heading, cells, changed) in [
         ("What I left blank is unchanged", "Managed,", 1),
         ("What I left blank is unchanged", "Managed,No", 1),

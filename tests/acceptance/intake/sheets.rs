@@ -11,7 +11,8 @@ use crate::{
 
 const QUESTION: &str = "staffing.capacity";
 
-/// Returns the current answer to [`QUESTION`] as JSON. Its key `value` holds the value, such as the chosen level.
+/// Returns the current answer to [`QUESTION`] as JSON. Its key `value` holds the value, such as the
+/// chosen level.
 fn answer(device: &Device) -> Value {
     device.json(&["answer", QUESTION])["values"][0]["answer"].clone()
 }

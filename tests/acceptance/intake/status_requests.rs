@@ -1,4 +1,5 @@
-//! Asking owners for the status of their actions between two reviews, and tables with states from other tools.
+//! Asking owners for the status of their actions between two reviews, and tables with states from
+//! other tools.
 
 use std::{fs, sync::Arc};
 
@@ -17,7 +18,8 @@ use tempfile::TempDir;
 
 use crate::{intake::asking::request_book, support::devices::Device};
 
-/// Returns Ana's device after a review. The guest Ben owns the actions `titles`, which were due in 2020.
+/// Returns Ana's device after a review. The guest Ben owns the actions `titles`, which were due
+/// in 2020.
 fn plan_with(titles: &[&str]) -> (TempDir, Device) {
     let folder = TempDir::new().unwrap();
     let ana = Device::new(folder.path().join("ana"));

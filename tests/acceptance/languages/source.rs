@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 pub(super) struct Literal {
     pub(super) line: usize,
     pub(super) text: String,
-    /// The calls, macros and attributes around it, the outermost first (`Id::unique`, `.contains`, `tracing::warn!`).
+    /// The calls, macros and attributes around it, the outermost first (`Id::unique`, `.contains`,
+    /// `tracing::warn!`).
     pub(super) enclosing_calls: Vec<String>,
 }
 
@@ -104,8 +105,8 @@ impl Source {
             && is_macro(&self.name_before(index - 1))
     }
 
-    /// Returns the names of the arguments (`name = value`) of the `tr!` call whose message key is the token at index
-    /// `key`.
+    /// Returns the names of the arguments (`name = value`) of the `tr!` call whose message key is
+    /// the token at index `key`.
     fn args_after(&self, key: usize) -> BTreeSet<String> {
         let mut depth = 0_usize;
         let mut names = BTreeSet::new();
@@ -128,7 +129,8 @@ impl Source {
         names
     }
 
-    /// Returns the name before the bracket at `bracket`: a function, macro or type; empty if there is none.
+    /// Returns the name before the bracket at `bracket`: a function, macro or type; empty if there
+    /// is none.
     fn name_before(&self, bracket: usize) -> String {
         let mut name = String::new();
         let mut index = bracket;
@@ -182,7 +184,8 @@ fn leave_out_tests(tokens: &mut Vec<(usize, Token)>) {
     }
 }
 
-/// Returns the tokens of `code` with their lines. Comments, character literals and spaces are left out.
+/// Returns the tokens of `code` with their lines. Comments, character literals and spaces are left
+/// out.
 fn tokenize(code: &str) -> Vec<(usize, Token)> {
     let characters: Vec<char> = code.chars().collect();
     let is_word = |it: char| it.is_alphanumeric() || it == '_';
@@ -228,8 +231,8 @@ fn tokenize(code: &str) -> Vec<(usize, Token)> {
     tokens
 }
 
-/// Returns the first index from `index` on for which `ends` accepts the rest of the source, or the end of the
-/// source.
+/// Returns the first index from `index` on for which `ends` accepts the rest of the source, or the
+/// end of the source.
 fn end_of(characters: &[char], index: usize, ends: impl Fn(&[char]) -> bool) -> usize {
     (index..characters.len()).find(|it| ends(&characters[*it..])).unwrap_or(characters.len())
 }

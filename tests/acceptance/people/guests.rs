@@ -1,4 +1,5 @@
-//! Guests, members without Muster: a facilitator records their answers, which count like those of other members.
+//! Guests, members without Muster: a facilitator records their answers, which count like those of
+//! other members.
 
 use serde_json::{Value, json};
 

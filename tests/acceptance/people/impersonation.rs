@@ -7,7 +7,8 @@ use crate::{
 
 const NOTE: &str = "the boss is the problem";
 
-/// Returns a blind review in which Ben has submitted, and a device that Ana admitted for him. All have synced.
+/// Returns a blind review in which Ben has submitted, and a device that Ana admitted for him. All
+/// have synced.
 fn admit_device_for_ben() -> (Team, Device) {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;

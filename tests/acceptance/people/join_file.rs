@@ -1,5 +1,5 @@
-//! Joining by file, with two devices that are never online together, and the messages for each possible
-//! error.
+//! Joining by file, with two devices that are never online together, and the messages for each
+//! possible error.
 
 use std::{fmt::Write as _, sync::Arc};
 
@@ -175,7 +175,8 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
     eva.ok(&["answer", "staffing.capacity", "2", "--note", "two vacancies"]);
     send_bundle(&eva, fay);
 
-    // Ana doesn't know that Fay, a facilitator, let Eva and Cem in. She uses Cem's ticket for Dan, and revokes Eva's.
+    // Ana doesn't know that Fay, a facilitator, let Eva and Cem in. She uses Cem's ticket for Dan,
+    // and revokes Eva's.
     join(ana, &dan, &shared, "Dan");
     ana.ok(&["invite", "Eva", "--withdraw"]);
     let changes = devices.file("changes.muster-bundle");

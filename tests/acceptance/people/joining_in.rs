@@ -1,4 +1,5 @@
-//! The roads by which other people come into a review: from an estimate to a team, and from a guest to a member.
+//! The roads by which other people come into a review: from an estimate to a team, and from a guest
+//! to a member.
 
 use std::fs;
 

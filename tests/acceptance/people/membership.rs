@@ -1,5 +1,5 @@
-//! Membership: changes of roles, lost devices, removal and return, with the real program over the loopback
-//! network.
+//! Membership: changes of roles, lost devices, removal and return, with the real program over the
+//! loopback network.
 
 use std::fs;
 
@@ -180,7 +180,8 @@ fn the_recovery_code_restores_an_owner() {
     assert!(refused.code == 1 && refused.err.contains("was replaced by a new one"), "{refused:?}");
     let code = fs::read_to_string(&next).unwrap();
 
-    // Making Ben an owner by command would need a confirmation. With the new code, he makes himself one.
+    // Making Ben an owner by command would need a confirmation. With the new code, he makes himself
+    // one.
     assert_eq!(new_laptop.run(&["member", "edit", "Ben", "--role", "owner"]).code, 3);
     let done = run_online_with_input(&ben, &code.to_lowercase(), &["restore"]);
     assert_eq!(done.code, 0, "{done:?}");

@@ -55,8 +55,8 @@ fn submitted_answers_count_even_if_their_device_is_revoked_concurrently() {
     }
 }
 
-/// Returns the parts of a closed review that must not change: tier, fingerprint, coverage, whether answers are sealed,
-/// and the states of its signatures.
+/// Returns the parts of a closed review that must not change: tier, fingerprint, coverage, whether
+/// answers are sealed, and the states of its signatures.
 fn closed_result(device: &Device) -> Value {
     let output = device.json(&["--offline", "--review", "2026 H2", "result"]);
     let signed = device.json(&["--offline", "review", "sign", "--list"]);
@@ -72,7 +72,8 @@ fn closed_result(device: &Device) -> Value {
 
 #[test]
 fn a_co_signed_result_survives_the_concurrent_removal_of_a_respondent() {
-    // Ana is the owner. Cleo, a facilitator, reveals, signs and closes the review, while Ana removes Ben or his device.
+    // Ana is the owner. Cleo, a facilitator, reveals, signs and closes the review, while Ana
+    // removes Ben or his device.
     for (removal, by_file) in [("Ben", true), ("--device=Ben", false)] {
         let team = Team::new(&["--blind"]);
         let Team { ana, ben, cleo, .. } = &team;
@@ -102,8 +103,8 @@ fn a_co_signed_result_survives_the_concurrent_removal_of_a_respondent() {
     }
 }
 
-/// Ben and Cleo facilitate. Ben opens a review, in which he also records a guest's answer, and Cleo receives it. Ana,
-/// the owner, sees none of it.
+/// Ben and Cleo facilitate. Ben opens a review, in which he also records a guest's answer, and Cleo
+/// receives it. Ana, the owner, sees none of it.
 fn team_with_review_of_ben() -> Team {
     let team = Team::new(&[]);
     let Team { ana, ben, cleo, .. } = &team;
@@ -122,7 +123,8 @@ fn team_with_review_of_ben() -> Team {
     team
 }
 
-/// Returns fingerprint and coverage of the review “Autumn”, and whether the guest Jana is listed as a member.
+/// Returns fingerprint and coverage of the review “Autumn”, and whether the guest Jana is listed as
+/// a member.
 fn autumn_result(device: &Device) -> Value {
     let result = device.json(&["--offline", "--review", "Autumn", "result"]);
     let members = device.json(&["--offline", "member", "list"])["members"].clone();

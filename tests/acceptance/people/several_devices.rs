@@ -1,5 +1,5 @@
-//! Answers that one person, Ben or Ana, gives on several devices: a second one, or a replacement for a lost one. All
-//! answers that were submitted in time count.
+//! Answers that one person, Ben or Ana, gives on several devices: a second one, or a replacement
+//! for a lost one. All answers that were submitted in time count.
 
 use serde_json::{Value, json};
 
@@ -20,8 +20,8 @@ fn counted_values(device: &Device) -> [Value; 3] {
         .map(|it| result["ratings"][it]["value"]["value"].clone())
 }
 
-/// Synchronises each of `devices` with `other`, twice: after the first time, devices distribute keys by themselves, and
-/// the second time delivers them.
+/// Synchronises each of `devices` with `other`, twice: after the first time, devices distribute
+/// keys by themselves, and the second time delivers them.
 fn sync_twice(devices: &[&Device], other: &Device) {
     for device in devices.iter().chain(devices) {
         device.sync_with(other);
@@ -58,7 +58,8 @@ fn corrections_on_two_devices_both_count_and_a_conflict_is_reported() {
     ben.sync_with(ana);
     phone.sync_with(ana);
 
-    // Ben sees on the phone that he gave two answers to S3; Ana sees that he has a conflict, but not his answers.
+    // Ben sees on the phone that he gave two answers to S3; Ana sees that he has a conflict, but
+    // not his answers.
     assert_eq!(phone.json_undecided(&["resolve"])["conflicts"].as_array().map(Vec::len), Some(1));
     assert!(ana.ok(&["resolve"]).contains("Ben gave different answers to the same question"));
     let asked = ana.run(&["--offline", "review", "end"]);

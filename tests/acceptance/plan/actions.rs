@@ -23,7 +23,8 @@ fn conflicting_changes_of_an_action_are_shown_to_both_facilitators() {
     let added = ana.ok(&["--offline", "action", "add", "Test the backups", "--about", "T4"]);
     assert!(added.contains("Added to the plan"), "{added}");
     ben.sync_with(ana);
-    // Edits of different fields are merged. Edits of the same field conflict, and both values are kept.
+    // Edits of different fields are merged. Edits of the same field conflict, and both values are
+    // kept.
     ana.ok(&["--offline", "action", "edit", "Test", "--due", "2026-11-30", "--owner", "Ida"]);
     ben.ok(&["--offline", "action", "edit", "Test", "--due", "2027-01-15", "--title", "Test all"]);
     ben.sync_with(ana);

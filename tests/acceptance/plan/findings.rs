@@ -13,7 +13,8 @@ use crate::{
 };
 
 impl Device {
-    /// Returns all findings in the order of their numbers, including those that were fixed long ago.
+    /// Returns all findings in the order of their numbers, including those that were fixed long
+    /// ago.
     pub(crate) fn findings(&self) -> Vec<Value> {
         let list = self.json(&["--offline", "finding", "list"]);
         let mut all = ["findings", "earlier_findings"]

@@ -1,4 +1,5 @@
-//! The parts of the plan and of the findings that only the window offers, by their intents and use cases.
+//! The parts of the plan and of the findings that only the window offers, by their intents and use
+//! cases.
 
 use std::sync::Arc;
 

@@ -1,4 +1,5 @@
-//! The brief: headline, the facilitator's summary and findings, and the sentences on firmness, on every surface.
+//! The brief: headline, the facilitator's summary and findings, and the sentences on firmness, on
+//! every surface.
 
 mod series;
 
@@ -14,7 +15,8 @@ use crate::{
     support::devices::{Device, start_review},
 };
 
-/// Records the level at position `index` for every question of `framework`, as the answers of `who`.
+/// Records the level at position `index` for every question of `framework`, as the answers of
+/// `who`.
 pub(crate) fn answer_all(ana: &Device, framework: &str, who: &str, index: usize) {
     let questions = ana.json(&["questions", framework]);
     let mut sheet = "question,level\n".to_owned();
@@ -386,7 +388,8 @@ fn a_proposal_goes_when_its_gap_is_closed_unless_it_was_taken() {
     assert_eq!(finding_titles(&ana), ["Backup and restore"]);
 }
 
-/// Returns a blind review of the default framework in which only `who` has answered: Ana herself, or a guest.
+/// Returns a blind review of the default framework in which only `who` has answered: Ana herself,
+/// or a guest.
 fn blind_review_answered_by(who: &str) -> (TempDir, Device) {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));

@@ -35,8 +35,8 @@ fn a_review_signed_in_june_and_closed_in_december_is_the_same_on_all_devices() {
         world.join("ana", "ben");
         let review = world.open_review(secrecy);
         world.sync_all();
-        // Ben's answer was tested 300 days ago. A test counts for a year: it is valid now, and too old half a year
-        // later.
+        // Ben's answer was tested 300 days ago. A test counts for a year: it is valid now, and too
+        // old half a year later.
         let framework = world.framework.clone();
         let questions = framework.questions();
         let question = questions.iter().find(|it| framework.scale_of(it).is_some()).unwrap();

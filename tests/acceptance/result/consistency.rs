@@ -1,5 +1,5 @@
-//! Results of a review: lists, reports and the X-ray agree, and their advice has the promised effect. Texts of invalid
-//! length are refused.
+//! Results of a review: lists, reports and the X-ray agree, and their advice has the promised
+//! effect. Texts of invalid length are refused.
 
 use std::{collections::BTreeSet, fmt::Write as _, fs};
 
@@ -9,8 +9,8 @@ use tempfile::TempDir;
 
 use crate::{result::reports::deliverables::assert_has, support::devices::Device};
 
-/// Returns a review in which Ana answered all questions with level 4, except S2 with 3. Jana, a guest, answered S2 with
-/// 2.
+/// Returns a review in which Ana answered all questions with level 4, except S2 with 3. Jana, a
+/// guest, answered S2 with 2.
 fn answered_review() -> (TempDir, Device) {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));

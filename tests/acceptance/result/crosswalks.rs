@@ -1,5 +1,5 @@
-//! Crosswalks, relations between frameworks: they show a review in the categories of another framework. Every relation
-//! has an answer and a source, and nothing is scored.
+//! Crosswalks, relations between frameworks: they show a review in the categories of another
+//! framework. Every relation has an answer and a source, and nothing is scored.
 
 use std::fs;
 
@@ -23,7 +23,8 @@ fn answered_review() -> (TempDir, Device) {
     (temp_dir, ana)
 }
 
-/// Returns the view of the answers by the categories of the framework `id`; null if no crosswalk leads there.
+/// Returns the view of the answers by the categories of the framework `id`; null if no crosswalk
+/// leads there.
 fn read_as(device: &Device, id: &str) -> Value {
     let workspace = &device.snapshot().workspace;
     let review = device.review();

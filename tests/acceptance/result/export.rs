@@ -1,4 +1,5 @@
-//! An exported review: the Automerge library opens it. `tests/system/export` reads one with automerge-js.
+//! An exported review: the Automerge library opens it. `tests/system/export` reads one with
+//! automerge-js.
 
 use std::fs;
 

@@ -1,4 +1,5 @@
-//! Reports: the record contains everything that people entered but no sealed answers, and a review always gives the same file.
+//! Reports: the record contains everything that people entered but no sealed answers, and a review
+//! always gives the same file.
 
 mod chapters;
 pub(crate) mod contents;
@@ -62,8 +63,8 @@ fn level(id: &str) -> AnswerValue {
     AnswerValue::Option(id.parse().unwrap())
 }
 
-/// Review with answers of two people, an agreed answer, dissent and comments. It records its edits, so that tests can
-/// search for their texts.
+/// Review with answers of two people, an agreed answer, dissent and comments. It records its edits,
+/// so that tests can search for their texts.
 pub(crate) struct SampleReview {
     world: World,
     pub(crate) review: ReviewId,
@@ -190,7 +191,8 @@ fn report_text(
     readable_text(&make_report(snapshot, review, options, format), format)
 }
 
-/// Returns the text of a report. For the Office formats, which are ZIP archives, it joins the text of all files.
+/// Returns the text of a report. For the Office formats, which are ZIP archives, it joins the text
+/// of all files.
 fn readable_text(report: &FinishedReport, format: ReportFormat) -> String {
     match format {
         ReportFormat::Xlsx | ReportFormat::Docx | ReportFormat::Pptx => {
@@ -202,7 +204,8 @@ fn readable_text(report: &FinishedReport, format: ReportFormat) -> String {
     }
 }
 
-/// Returns the text of each file in an archive by name. A workbook embedded in a presentation is unpacked too.
+/// Returns the text of each file in an archive by name. A workbook embedded in a presentation is
+/// unpacked too.
 pub(crate) fn archive_files(bytes: &[u8]) -> BTreeMap<String, String> {
     let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
     let mut files = BTreeMap::new();
@@ -221,7 +224,8 @@ pub(crate) fn archive_files(bytes: &[u8]) -> BTreeMap<String, String> {
     files
 }
 
-/// Returns a revealed review with an agreed answer, a target, a team, actions, a signature and an invitation.
+/// Returns a revealed review with an agreed answer, a target, a team, actions, a signature and an
+/// invitation.
 fn full_review() -> SampleReview {
     let mut sample = SampleReview::new(Secrecy::Blind).revealed().with_agreement();
     let snapshot = sample.snapshot(FOUNDER);

@@ -1,5 +1,5 @@
-//! Signatures of reviews: later edits can neither forge nor invalidate them, all devices show the same signatures, and
-//! a JSON report is enough to verify them.
+//! Signatures of reviews: later edits can neither forge nor invalidate them, all devices show the
+//! same signatures, and a JSON report is enough to verify them.
 
 use muster_model::{
     control::op::{ControlOp, Endorsement},
@@ -19,8 +19,8 @@ use crate::support::devices::{Device, Team};
 
 const QUESTION: &str = "staffing.capacity";
 
-/// Returns devices with a revealed review: all members answered one question, and Ben and Ana are asked to
-/// sign.
+/// Returns devices with a revealed review: all members answered one question, and Ben and Ana are
+/// asked to sign.
 fn revealed_review() -> Team {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, cleo, .. } = &team;

@@ -1,5 +1,5 @@
-//! Successive reviews: answers count only after they are given or confirmed again, worse answers lower the tier, and
-//! the result of a closed review stays.
+//! Successive reviews: answers count only after they are given or confirmed again, worse answers
+//! lower the tier, and the result of a closed review stays.
 
 use std::fmt::Write as _;
 
@@ -22,7 +22,8 @@ pub(crate) fn answer_all(device: &Device, level: u32) {
     device.ok(&["import", path.to_str().unwrap(), "--yes"]);
 }
 
-/// Closes a review in which Ana answered all questions with level 3. Returns her device and the result.
+/// Closes a review in which Ana answered all questions with level 3. Returns her device and the
+/// result.
 fn close_first_review() -> (TempDir, Device, Value) {
     let (temp_dir, ana) = start_review(FRAMEWORK);
     answer_all(&ana, 3);

@@ -9,7 +9,8 @@ use crate::support::devices::{Device, start_review};
 
 pub(super) const DEFAULT: &str = "five-dimensions";
 
-/// Records the answers of `who`. `level_of` gets each question's reference, and returns a level from 1, or 0 for no answer.
+/// Records the answers of `who`. `level_of` gets each question's reference, and returns a level
+/// from 1, or 0 for no answer.
 pub(super) fn answer(ana: &Device, framework: &str, who: &str, level_of: impl Fn(&str) -> usize) {
     let mut sheet = "question,level\n".to_owned();
     for question in ana.json(&["questions", framework])["questions"].as_array().unwrap() {

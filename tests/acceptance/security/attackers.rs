@@ -1,5 +1,5 @@
-//! Attacks over real connections on this computer, by strangers, dishonest members and forged peers. The other devices
-//! keep working, show no false data, and warn where a user has to know.
+//! Attacks over real connections on this computer, by strangers, dishonest members and forged
+//! peers. The other devices keep working, show no false data, and warn where a user has to know.
 
 mod closed_reviews;
 mod insiders;
@@ -375,7 +375,8 @@ async fn a_member_who_sends_forged_records_is_disconnected_and_named() {
     let records: Vec<Vec<u8>> = mallory.records().into_iter().filter(small).collect();
     let forged: Vec<Vec<u8>> = (0..40)
         .map(|_| {
-            // Flips a bit of the signature, the last 64 bytes, and corrects the checksum in the header.
+            // Flips a bit of the signature, the last 64 bytes, and corrects the checksum in the
+            // header.
             let mut record = rng.one_of(&records).unwrap().clone();
             let last = record.len() - 1;
             record[last - rng.clone().below(60)] ^= 1;
@@ -486,7 +487,8 @@ async fn a_forged_bundle_imports_only_records_that_members_signed() {
     let mut mallory = scene.mallory().await;
     let workspace = scene.workspace;
     let before = scene.ben.snapshot();
-    // A bundle needs only the recipients of the devices, so an outsider can encrypt any content for them.
+    // A bundle needs only the recipients of the devices, so an outsider can encrypt any content for
+    // them.
     let cards = before.members.values().flat_map(|it| &it.devices);
     let devices = cards.map(|it| it.recipient.as_str()).collect();
     let lock = bundle::BundleLock::Devices(devices);
@@ -541,7 +543,8 @@ async fn a_carrier_who_withholds_or_alters_records_only_delays_them() {
     let ben = scene.ben.address().await;
     scene.ana.answer(scene.review, "Ana's first").await;
     mallory.sync(&ana).await;
-    // Of each eight records, Mallory withholds one and alters one. Then Ben gets only the last 40, in reverse order.
+    // Of each eight records, Mallory withholds one and alters one. Then Ben gets only the last 40,
+    // in reverse order.
     let records = mallory.records();
     let delivered: Vec<Vec<u8>> = records
         .iter()

@@ -1,4 +1,5 @@
-//! Confidentiality: neither the data directory nor bundles nor network packets contain readable content.
+//! Confidentiality: neither the data directory nor bundles nor network packets contain readable
+//! content.
 
 use std::{fs, path::Path};
 
@@ -14,7 +15,8 @@ use crate::support::{
     network_proxy::{NetworkProxy, ProxyMode},
 };
 
-/// Texts that the tests enter, or that the program adds. Outsiders must not be able to read them anywhere.
+/// Texts that the tests enter, or that the program adds. Outsiders must not be able to read them
+/// anywhere.
 const CONFIDENTIAL_TEXTS: [&str; 15] = [
     "Quillwater Holdings",
     "Ottoline Brackenridge",

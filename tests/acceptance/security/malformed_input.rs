@@ -1,7 +1,7 @@
 //! Malformed input: every parser refuses it without a panic and with limited output.
 //!
-//! Half of the inputs are altered copies of valid ones. For most of them the checksum is corrected, so that
-//! the steps after it are tested too.
+//! Half of the inputs are altered copies of valid ones. For most of them the checksum is corrected,
+//! so that the steps after it are tested too.
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, NodeId, ReviewId, StreamId, WorkspaceId},
@@ -37,9 +37,9 @@ use muster_world::rng::SeededRng;
 /// Number of inputs for each parser.
 const CASES: usize = 50_000;
 
-/// Calls `accepts` with [`CASES`] inputs: altered copies of `valid`, most of them with a checksum corrected by
-/// `fix_checksum`, and random bytes. Each valid input has to be accepted. Returns the number of other inputs
-/// that were accepted.
+/// Calls `accepts` with [`CASES`] inputs: altered copies of `valid`, most of them with a checksum
+/// corrected by `fix_checksum`, and random bytes. Each valid input has to be accepted. Returns the
+/// number of other inputs that were accepted.
 fn try_malformed(
     seed: u64,
     valid: &[Vec<u8>],
@@ -224,8 +224,8 @@ fn malformed_envelopes_are_refused() {
                 assert_eq!(sealed.record(), bytes, "the record is kept as it was received");
                 assert!(bytes.len() <= MAX_RECORD);
                 parsed += 1;
-                // Verifying signatures is slow, so only one in eight is verified. The first envelope is valid. For
-                // altered ones, it is enough that there is no panic.
+                // Verifying signatures is slow, so only one in eight is verified. The first
+                // envelope is valid. For altered ones, it is enough that there is no panic.
                 if parsed % 8 == 1 {
                     let is_signed = sealed.verify(workspace).is_ok();
                     assert!(is_signed || parsed > 1, "the signature of valid input is correct");
@@ -442,8 +442,8 @@ fn malformed_bundles_and_holdings_are_refused() {
     try_malformed(15, &[bundle], unchanged, |bytes| {
         let has_cover = BundleCover::parse_cover(bytes).is_ok();
         tried += 1;
-        // Opening a bundle is slow, so only 3 of every 64 inputs are opened. These include the valid one, which comes
-        // first.
+        // Opening a bundle is slow, so only 3 of every 64 inputs are opened. These include the
+        // valid one, which comes first.
         if tried % 64 > 2 {
             return has_cover;
         }

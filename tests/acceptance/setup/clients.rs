@@ -1,4 +1,5 @@
-//! Several clients and sites on one device: the consultant's profile, sites side by side, and the dates of all of them.
+//! Several clients and sites on one device: the consultant's profile, sites side by side, and the
+//! dates of all of them.
 
 use std::{collections::BTreeMap, fs};
 

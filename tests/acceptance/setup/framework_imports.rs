@@ -83,7 +83,8 @@ fn hostile_files() -> Vec<(&'static str, Vec<u8>)> {
     ]
 }
 
-/// Imports a file with limited memory and processor time on Linux. Returns the exit code, the output and the errors.
+/// Imports a file with limited memory and processor time on Linux. Returns the exit code, the
+/// output and the errors.
 fn import_with_limits(device: &Device, path: &Path) -> (Option<i32>, String, String) {
     let limits = "ulimit -v 3000000; ulimit -t 60; exec \"$0\" \"$@\"";
     let line: &[&str] =

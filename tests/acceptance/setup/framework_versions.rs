@@ -1,5 +1,5 @@
-//! Newer versions of a framework: the effect on questions and answers is shown first, closed reviews don't
-//! change, and earlier answers are offered again.
+//! Newer versions of a framework: the effect on questions and answers is shown first, closed
+//! reviews don't change, and earlier answers are offered again.
 
 use std::{fs, path::Path};
 
@@ -14,8 +14,8 @@ use crate::support::{
     reviewing::load_framework,
 };
 
-/// Writes version 2 of the framework: S2 is reworded, S3 split into S3 and S3b, L4 and L5 merged into L45, and M3
-/// removed. Returns the path.
+/// Writes version 2 of the framework: S2 is reworded, S3 split into S3 and S3b, L4 and L5 merged
+/// into L45, and M3 removed. Returns the path.
 pub(crate) fn write_new_version(device: &Device, folder: &Path) -> String {
     let path = folder.join("two.json").to_str().unwrap().to_owned();
     device.ok(&["framework", "export", "five-dimensions", &path]);
@@ -122,7 +122,8 @@ fn an_assessment_moves_to_a_newer_version_without_losing_answers() {
     check_rename(&team.ana, &team.ben);
 }
 
-/// Checks that a closed review keeps its version and result, and that a finding whose question is gone keeps its words.
+/// Checks that a closed review keeps its version and result, and that a finding whose question is
+/// gone keeps its words.
 fn assert_same_result(mut before: Value, mut after: Value) {
     let [old_words, new_words] = [&mut before, &mut after].map(|result| {
         result["page"]["open"].take();
@@ -137,7 +138,8 @@ fn assert_same_result(mut before: Value, mut after: Value) {
     assert_eq!(new_words, old_words);
 }
 
-/// Renames the assessment. Both versions get the new title, and the newer one still finds the earlier answers.
+/// Renames the assessment. Both versions get the new title, and the newer one still finds the
+/// earlier answers.
 fn check_rename(ana: &Device, ben: &Device) {
     ana.rename_assessment("Security programme", "");
     assert!(

@@ -1,4 +1,5 @@
-//! An assessment by command line with each shipped framework, from the first question to the explained result.
+//! An assessment by command line with each shipped framework, from the first question to the
+//! explained result.
 
 use std::fmt::Write as _;
 
@@ -26,7 +27,8 @@ const SHIPPED_FRAMEWORKS: [&str; 13] = [
     "security-engineering",
 ];
 
-/// Returns the device of Ana, who is assigned all questions of a review with `framework`, or those of `baseline`.
+/// Returns the device of Ana, who is assigned all questions of a review with `framework`, or those
+/// of `baseline`.
 pub(crate) fn start_review_in(
     temp_dir: &tempfile::TempDir,
     framework: &str,
@@ -43,8 +45,8 @@ pub(crate) fn start_review_in(
     ana
 }
 
-/// Answers questions by importing a sheet: the highest, second and middle level in turn. Every eleventh question stays
-/// unanswered.
+/// Answers questions by importing a sheet: the highest, second and middle level in turn. Every
+/// eleventh question stays unanswered.
 pub(crate) fn answer_by_sheet(device: &Device, framework: &str) {
     let sheet = device.dir.join("answers.csv");
     let path = sheet.to_str().unwrap();
@@ -80,9 +82,9 @@ pub(crate) fn next_rungs(device: &Device) -> Vec<NextRung> {
     find_next_rungs(framework, inputs, review.result.as_ref().unwrap())
 }
 
-/// Assesses a framework by command line, and describes the result in one line: tier, answered questions, steps to
-/// the next tier, and gates. A gate is a rung that comes next, with the questions that still fall short of
-/// it.
+/// Assesses a framework by command line, and describes the result in one line: tier, answered
+/// questions, steps to the next tier, and gates. A gate is a rung that comes next, with the
+/// questions that still fall short of it.
 fn assess(temp_dir: &tempfile::TempDir, framework: &str) -> String {
     let device = start_review_in(temp_dir, framework, None);
     answer_by_sheet(&device, framework);

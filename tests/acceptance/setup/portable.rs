@@ -1,4 +1,5 @@
-//! Portable mode: with the file `muster-portable.txt` beside the program, everything is written beside the program.
+//! Portable mode: with the file `muster-portable.txt` beside the program, everything is written
+//! beside the program.
 
 use std::{
     fs,
@@ -20,7 +21,8 @@ struct Stick {
 
 impl Stick {
     fn new() -> Self {
-        // The folder is on the same file system as the program, so that a hard link can be used instead of a copy.
+        // The folder is on the same file system as the program, so that a hard link can be used
+        // instead of a copy.
         let parent = Path::new(PROGRAM).parent().unwrap();
         let temp_dir = tempfile::tempdir_in(parent).unwrap();
         let [folder, home] = ["stick", "home"].map(|it| temp_dir.path().join(it));

@@ -1,5 +1,5 @@
-//! A consultant with two clients, whose workspaces are in one data directory: the workspaces share no data, and
-//! removing one removes all of its files.
+//! A consultant with two clients, whose workspaces are in one data directory: the workspaces share
+//! no data, and removing one removes all of its files.
 
 use std::{
     fs,

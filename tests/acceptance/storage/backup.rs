@@ -1,5 +1,5 @@
-//! The laptop dies: a backup folder and the recovery code bring back everything that was shown as backed up. Muster
-//! explains backups once, and says how safe the data is.
+//! The laptop dies: a backup folder and the recovery code bring back everything that was shown as
+//! backed up. Muster explains backups once, and says how safe the data is.
 
 use std::{
     fs,
@@ -67,7 +67,8 @@ fn the_folder_and_the_code_replace_a_laptop_that_dies_twice() {
     assert_eq!(fingerprint(&laptop), before);
     assert_complete(&laptop, &["Dora", "Emil"]);
 
-    // The restored device backs up without being told, also beside a running program that is then killed.
+    // The restored device backs up without being told, also beside a running program that is then
+    // killed.
     let online = laptop.serve();
     laptop.ok(&["answer", "S2", "4", "--for", "Dora"]);
     record_guest(&laptop, "Fay", 1);

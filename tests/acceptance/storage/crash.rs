@@ -1,5 +1,5 @@
-//! Durability: every change that a device reported as saved survives kills at any moment, and damage to its
-//! disk as far as possible.
+//! Durability: every change that a device reported as saved survives kills at any moment, and
+//! damage to its disk as far as possible.
 
 use std::{
     collections::BTreeSet,
@@ -21,8 +21,8 @@ use crate::support::devices::{Device, Team, copy_folder};
 
 const QUESTION: &str = "staffing.capacity";
 
-/// Runs the device until it has reported `count` more answers and started another one, then kills it. Returns
-/// the reported numbers.
+/// Runs the device until it has reported `count` more answers and started another one, then kills
+/// it. Returns the reported numbers.
 fn answer_until_killed(device: &Device, first: u64, count: u64, rng: &mut SeededRng) -> Vec<u64> {
     let mut child = crate::support::answering::command(&device.dir, first)
         .stdout(Stdio::piped())
@@ -103,7 +103,8 @@ fn saved_answers_survive_kills_at_any_moment() {
     let saved = saved_numbers(&ana);
     let lost: Vec<_> = reported.difference(&saved).collect();
     assert!(lost.is_empty(), "reported as saved and lost after {runs} kills: {lost:?}");
-    // A kill can come between saving an answer and reporting it, so each run may save one unreported answer.
+    // A kill can come between saving an answer and reporting it, so each run may save one
+    // unreported answer.
     assert!(saved.len() <= reported.len() + runs, "{} of {}", saved.len(), reported.len());
     let verified = ana.json(&["verify"]);
     assert_eq!(verified["ok"], json!(true), "{verified}");
@@ -147,13 +148,14 @@ enum ReadableRecords {
     None,
 }
 
-/// Damages the log of Ben's device, and checks that the damage is reported and that Ana's device returns what is
-/// missing.
+/// Damages the log of Ben's device, and checks that the damage is reported and that Ana's device
+/// returns what is missing.
 fn check_damage(team: &Team, damage: impl Fn(&mut Vec<u8>), expected: ReadableRecords) {
     let Team { ana, ben, .. } = team;
     let expected_count = ben.json(&["verify"])["report"]["envelopes"].as_u64().unwrap();
     let log = ben.log();
-    // The last command ended normally, so SQLite has merged its write-ahead log, and this file is the whole database.
+    // The last command ended normally, so SQLite has merged its write-ahead log, and this file is
+    // the whole database.
     let mut bytes = fs::read(&log).unwrap();
     damage(&mut bytes);
     fs::write(&log, &bytes).unwrap();
@@ -235,8 +237,8 @@ fn a_device_restored_from_an_old_backup_continues_and_both_branches_survive() {
     ben.ok(&["--offline", "answer", QUESTION, "2", "--note", "before the disk broke"]);
     ana.sync_with(ben);
 
-    // The backup lacks this answer, and Ben answers again before the next synchronisation. His log now has two
-    // branches.
+    // The backup lacks this answer, and Ben answers again before the next synchronisation. His log
+    // now has two branches.
     fs::remove_dir_all(&ben.dir).unwrap();
     copy_folder(&backup, &ben.dir);
     ben.ok(&["--offline", "answer", QUESTION, "4", "--note", "after the disk broke"]);

@@ -1,4 +1,5 @@
-//! File formats: the bytes of each are fixed, and data in an unknown format is refused with a message.
+//! File formats: the bytes of each are fixed, and data in an unknown format is refused with a
+//! message.
 
 use std::{fs, path::Path};
 
@@ -67,8 +68,8 @@ fn files_of_newer_versions_are_refused_with_an_explanation() {
 
 #[test]
 fn records_of_newer_versions_are_refused_with_an_explanation() {
-    // The first byte of an envelope is its format. The length is the one of the smallest envelope: header, padded
-    // content, authentication tag and signature.
+    // The first byte of an envelope is its format. The length is the one of the smallest envelope:
+    // header, padded content, authentication tag and signature.
     let mut signed = vec![2; 142 + 256 + 16 + 64];
     let mut record = u32::try_from(signed.len()).unwrap().to_be_bytes().to_vec();
     record.extend_from_slice(&blake3::hash(&signed).as_bytes()[..8]);

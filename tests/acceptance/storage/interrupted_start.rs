@@ -1,5 +1,5 @@
-//! Recovery after a power cut or a killed process: the next start completes interrupted work and removes temporary
-//! files.
+//! Recovery after a power cut or a killed process: the next start completes interrupted work and
+//! removes temporary files.
 
 use std::fs;
 
@@ -17,11 +17,13 @@ fn device_with_workspace(temp_dir: &tempfile::TempDir) -> Device {
     ana
 }
 
-/// Removes all records from the log for whose number `keep` returns `false`. The first one has the number 1.
+/// Removes all records from the log for whose number `keep` returns `false`. The first one has the
+/// number 1.
 fn keep_records(device: &Device, keep: impl Fn(usize) -> bool) {
     let listed = device.json(&["org", "list"]);
     let workspace = listed["workspaces"][0]["id"].as_str().unwrap().parse().unwrap();
-    // Reading takes no lock. A program that another test is just starting would inherit one for a moment.
+    // Reading takes no lock. A program that another test is just starting would inherit one for a
+    // moment.
     let records =
         SqliteStore::open_read_only(&device.log()).unwrap().records_after(0, usize::MAX).unwrap();
     let kept: Vec<VerifiedEnvelope> = (1..)

@@ -10,15 +10,16 @@ use muster_sync::{
 
 use crate::support::devices::{Device, Team};
 
-/// Moment at which the node is asked to stop: concurrently with the commands, or after their replies.
+/// Moment at which the node is asked to stop: concurrently with the commands, or after their
+/// replies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Shutdown {
     WithTheCommands,
     AfterTheReplies,
 }
 
-/// Starts a node, and sends it a reveal, an answer and a request for the history without waiting for replies. Returns
-/// the snapshot after the next start.
+/// Starts a node, and sends it a reveal, an answer and a request for the history without waiting
+/// for replies. Returns the snapshot after the next start.
 fn run_without_waiting(device: &Device, shutdown: Shutdown) -> Workspace {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {

@@ -1,4 +1,5 @@
-//! Any complete copy and the recovery code restore a workspace. Backups and copies of a device mix nobody up.
+//! Any complete copy and the recovery code restore a workspace. Backups and copies of a device mix
+//! nobody up.
 
 use std::fs;
 
@@ -242,7 +243,8 @@ fn guests_of_a_blind_review_come_back_from_a_respondent() {
         assert_eq!(fingerprint(laptop), fingerprint(ana));
     }
 
-    // Cleo has heard neither of the new code nor of this device. Ben, who knows the code, lets it in.
+    // Cleo has heard neither of the new code nor of this device. Ben, who knows the code, lets it
+    // in.
     by_file.ok(&["answer", "S2", "4", "--for", "Dora"]);
     by_file.sync_with(ben);
     cleo.sync_with(ben);

@@ -1,6 +1,7 @@
 //! Muster doesn't call data erased or protected while a copy is left on the disk.
 //!
-//! Permissions don't stop an administrator, so these tests put a file in the place of a folder, or the reverse.
+//! Permissions don't stop an administrator, so these tests put a file in the place of a folder, or
+//! the reverse.
 
 use std::{fs, time::UNIX_EPOCH};
 

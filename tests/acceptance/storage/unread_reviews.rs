@@ -1,4 +1,5 @@
-//! Old, finished reviews stay unread. Their attached files are kept, fetched and erased all the same.
+//! Old, finished reviews stay unread. Their attached files are kept, fetched and erased all the
+//! same.
 
 use crate::{
     collect::evidence::{attach, fetch_file, stored_files},

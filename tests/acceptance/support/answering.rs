@@ -21,7 +21,8 @@ use muster_sync::{
 /// Variable with `FIRST DATA_DIR`, which turns a run of the tests into such a device.
 const ORDER: &str = "MUSTER_ANSWER_UNTIL_KILLED";
 
-/// Returns the command that starts the device: the running test again, which has to begin with [`obey_order`].
+/// Returns the command that starts the device: the running test again, which has to begin with
+/// [`obey_order`].
 pub(crate) fn command(data_dir: &Path, first: u64) -> Command {
     let mut command = Command::new(std::env::current_exe().unwrap());
     command.args(["--exact", std::thread::current().name().unwrap(), "--nocapture", "--quiet"]);
@@ -29,8 +30,9 @@ pub(crate) fn command(data_dir: &Path, first: u64) -> Command {
     command
 }
 
-/// Answers forever if [`command`] started this process. The answers are numbered from `FIRST`. Each is printed as
-/// `NUMBER QUESTION` after the node has reported it as saved, and has the note `number NUMBER`.
+/// Answers forever if [`command`] started this process. The answers are numbered from `FIRST`. Each
+/// is printed as `NUMBER QUESTION` after the node has reported it as saved, and has the note
+/// `number NUMBER`.
 pub(crate) fn obey_order() {
     let Ok(order) = std::env::var(ORDER) else { return };
     let (first, data_dir) = order.split_once(' ').unwrap();

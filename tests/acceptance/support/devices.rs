@@ -1,5 +1,5 @@
-//! Devices for the tests: each is the real program as a process with its own data directory, on this computer
-//! only.
+//! Devices for the tests: each is the real program as a process with its own data directory, on
+//! this computer only.
 
 use std::{
     fs,
@@ -26,7 +26,8 @@ const LOOPBACK_ONLY: [&str; 2] = ["--bind", "127.0.0.1"];
 /// Output and exit code of a command.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct CommandOutput {
-    /// 0 success, 1 failed, 2 wrong usage, 3 needs a decision of the user, 4 saved but not complete.
+    /// 0 success, 1 failed, 2 wrong usage, 3 needs a decision of the user, 4 saved but not
+    /// complete.
     pub(crate) code: i32,
     pub(crate) out: String,
     pub(crate) err: String,
@@ -137,7 +138,8 @@ impl Device {
         serde_json::from_str(&text).unwrap()
     }
 
-    /// Runs a command that must exit with code 3 (a decision is needed), and returns its JSON output.
+    /// Runs a command that must exit with code 3 (a decision is needed), and returns its JSON
+    /// output.
     pub(crate) fn json_undecided(&self, args: &[&str]) -> Value {
         let output = self.run(&[args, &["--json"]].concat());
         assert_eq!(output.code, 3, "{args:?}: {output:?}");
@@ -156,7 +158,8 @@ impl Device {
         online
     }
 
-    /// Starts a command that keeps running, and waits for its first line, which `serve` fills with its address.
+    /// Starts a command that keeps running, and waits for its first line, which `serve` fills with
+    /// its address.
     pub(crate) fn start(&self, args: &[&str]) -> OnlineDevice {
         let mut command = self.program(args);
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
@@ -188,7 +191,8 @@ impl Device {
         phone
     }
 
-    /// Retires the group key, so that this device wraps its next keys for the facilitators whom it knows.
+    /// Retires the group key, so that this device wraps its next keys for the facilitators whom it
+    /// knows.
     pub(crate) fn add_and_revoke_phone(&self) {
         self.add_phone();
         self.ok(&["--offline", "member", "remove", "--device", "phone", "--yes"]);
@@ -215,7 +219,8 @@ impl Device {
         self.json(&["org", "recovery-code", "--yes"])["recovery"].as_str().unwrap().to_owned()
     }
 
-    /// Writes a bundle with all changes to the file `name` beside the data directory, and returns its path.
+    /// Writes a bundle with all changes to the file `name` beside the data directory, and returns
+    /// its path.
     pub(crate) fn export_bundle(&self, name: &str) -> String {
         let path =
             self.dir.with_file_name(name).with_extension("bundle").to_str().unwrap().to_owned();
@@ -319,8 +324,9 @@ pub(crate) struct Team {
 }
 
 impl Team {
-    /// Creates the workspace, opens a review in which all three are assigned all questions, and leaves the devices
-    /// offline. `secrecy` contains options of `review open`, such as `--blind`; without any, the review has no secrecy.
+    /// Creates the workspace, opens a review in which all three are assigned all questions, and
+    /// leaves the devices offline. `secrecy` contains options of `review open`, such as `--blind`;
+    /// without any, the review has no secrecy.
     pub(crate) fn new(secrecy: &[&str]) -> Self {
         let temp_dir = tempfile::tempdir().unwrap();
         let devices = ["ana", "ben", "cleo"].map(|it| Device::new(temp_dir.path().join(it)));

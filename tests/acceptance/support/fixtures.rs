@@ -1,7 +1,8 @@
-//! Data directories that many tests begin with. They are made once by the program, and copied for later tests.
+//! Data directories that many tests begin with. They are made once by the program, and copied for
+//! later tests.
 //!
-//! **Invariant:** tests that run at the same time never share a fixture. Their devices would have the same keys, and
-//! could reach each other over the loopback network.
+//! **Invariant:** tests that run at the same time never share a fixture. Their devices would have
+//! the same keys, and could reach each other over the loopback network.
 
 #![expect(clippy::disallowed_types, reason = "the test harness owns the threads")]
 

@@ -1,6 +1,7 @@
 //! Intents and use cases on a device's data directory, without a front end and without the network.
 //!
-//! Tests use this for what only the window offers. Like a command, each call reads the folders first and writes them last.
+//! Tests use this for what only the window offers. Like a command, each call reads the folders
+//! first and writes them last.
 
 use std::sync::Arc;
 

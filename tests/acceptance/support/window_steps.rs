@@ -1,5 +1,5 @@
-//! Steps that only the window offers, for scripts. `tests/system/window-step` runs them, through the window's own
-//! intents and use cases.
+//! Steps that only the window offers, for scripts. `tests/system/window-step` runs them, through
+//! the window's own intents and use cases.
 
 use std::{env, fs};
 

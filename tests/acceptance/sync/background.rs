@@ -1,4 +1,5 @@
-//! The real background process and its login entry, in a home folder of the test. It syncs through a folder, without a network.
+//! The real background process and its login entry, in a home folder of the test. It syncs through
+//! a folder, without a network.
 
 use std::{
     fs,

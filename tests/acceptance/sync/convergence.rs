@@ -1,8 +1,9 @@
 //! Convergence: the same envelopes give the same result on every device, in any order and after any
 //! interruption. Sealed answers stay sealed until the reveal.
 //!
-//! The tests are short scripts, which [`World::play_story`] runs. `ben: staffing.capacity=2` is an answer of Ben, and
-//! `ben -- ana` a synchronisation of their devices. The expected texts list what each device shows of each member.
+//! The tests are short scripts, which [`World::play_story`] runs. `ben: staffing.capacity=2` is an
+//! answer of Ben, and `ben -- ana` a synchronisation of their devices. The expected texts list what
+//! each device shows of each member.
 
 use expect_test::{Expect, expect};
 use muster_base::ids::ReviewId;

@@ -1,5 +1,5 @@
-//! Exchange through a shared folder: joining, bad files, a folder that is gone, restoring, erasure, and members who
-//! carry changes between a folder and the network.
+//! Exchange through a shared folder: joining, bad files, a folder that is gone, restoring, erasure,
+//! and members who carry changes between a folder and the network.
 
 mod distributed_team;
 mod former_members;
@@ -487,7 +487,8 @@ fn serve_works_with_a_folder_alone_and_an_interrupted_command_still_writes() {
     interrupt(serving.id());
     assert!(serving.wait_until_end().success());
 
-    // The folder comes back while a command waits for input, so only the end of that command can write the answer.
+    // The folder comes back while a command waits for input, so only the end of that command can
+    // write the answer.
     let aside = shared.temp_dir.path().join("aside");
     fs::rename(&shared.folder, &aside).unwrap();
     ana.ok(&["answer", "S2", "3", "--note", "on the train"]);

@@ -1,4 +1,5 @@
-//! Devices that meet at an awkward moment: during a join, after a reminder, or while another process runs the network.
+//! Devices that meet at an awkward moment: during a join, after a reminder, or while another
+//! process runs the network.
 
 use std::{sync::Arc, time::Duration};
 

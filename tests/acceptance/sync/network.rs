@@ -1,5 +1,5 @@
-//! Network modes: `off` applies to every process, and a single synchronisation reaches any member that is
-//! online.
+//! Network modes: `off` applies to every process, and a single synchronisation reaches any member
+//! that is online.
 
 use muster_base::ids::DeviceId;
 use muster_model::{content::edit::Edit, control::op::RenameTarget, intent::Changeset};
@@ -34,8 +34,8 @@ fn switching_the_network_off_ends_a_running_server_and_is_stored() {
     assert!(refused.err.contains("muster config sync lan"), "{refused:?}");
     assert_eq!(stored_mode(), json!("off"));
 
-    // `Device::serve` passes `--bind`, which switches the network on for one run. The stored mode stays off, and
-    // `config sync off` still ends the run.
+    // `Device::serve` passes `--bind`, which switches the network on for one run. The stored mode
+    // stays off, and `config sync off` still ends the run.
     let mut online = ana.serve();
     ana.ok(&["config", "sync", "off"]);
     assert!(online.wait_until_end().success());
@@ -56,7 +56,8 @@ fn switching_the_network_off_ends_a_running_server_and_is_stored() {
     assert_eq!(stored_mode(), json!("off"));
 }
 
-/// Lets `count` members join through `host`. Their devices then go offline, and `node` knows their last addresses.
+/// Lets `count` members join through `host`. Their devices then go offline, and `node` knows their
+/// last addresses.
 async fn add_absent_members(host: &TestNode, node: &TestNode, count: usize) {
     let workspace = host.snapshot().id;
     for index in 0..count {
@@ -83,7 +84,8 @@ async fn sync(node: &TestNode) -> SyncSummary {
     node.node.sync_until_idle(node.snapshot().id, 30_000).await.unwrap()
 }
 
-/// The environment variable `MUSTER_MEMBERS` sets the number of members, `MUSTER_SYNCS` that of repetitions.
+/// The environment variable `MUSTER_MEMBERS` sets the number of members, `MUSTER_SYNCS` that of
+/// repetitions.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_synchronisation_finds_the_only_member_who_is_online() {
     let members = number_from_env("MUSTER_MEMBERS", 13);
@@ -130,7 +132,8 @@ async fn a_synchronisation_with_one_device_succeeds_although_another_has_vanishe
     dial(&online_cleo.address).await;
     assert_eq!(sync(&ben).await.reached.len(), 2);
 
-    // Cleo's process is killed, so Ben's connection to it stays open, and the next change never reaches it.
+    // Cleo's process is killed, so Ben's connection to it stays open, and the next change never
+    // reaches it.
     drop(online_cleo);
     let me = ben.snapshot().me.unwrap();
     let edit = Edit::Rename { of: RenameTarget::Member(me), to: "Benjamin".to_owned() };

@@ -1,4 +1,5 @@
-//! Random histories: five devices work offline, reveal, close, sign, remove each other and change roles, in any order.
+//! Random histories: five devices work offline, reveal, close, sign, remove each other and change
+//! roles, in any order.
 //!
 //! After they have synchronised, all show the same members, reviews, results and fingerprints.
 //!
@@ -36,7 +37,8 @@ const HISTORIES: u64 = 2;
 /// Number of random steps in a history.
 const STEPS: usize = 40;
 
-/// Creates a data directory for each member: Ana is the owner, Fay a facilitator, the others are respondents.
+/// Creates a data directory for each member: Ana is the owner, Fay a facilitator, the others are
+/// respondents.
 fn create_team() -> TempDir {
     let temp_dir = tempfile::tempdir().unwrap();
     let device = |name: &str| Device::new(temp_dir.path().join(name));
@@ -192,7 +194,8 @@ async fn take_random_step(devices: &[NodeDevice], review: ReviewId, rng: &mut Se
     format!("{line}: {accepted}")
 }
 
-/// Synchronises all devices through Ana's. Three rounds also deliver what devices write in response, such as keys.
+/// Synchronises all devices through Ana's. Three rounds also deliver what devices write in
+/// response, such as keys.
 async fn sync_all(devices: &[NodeDevice]) {
     for _ in 0..3 {
         for it in &devices[1..] {
@@ -204,8 +207,8 @@ async fn sync_all(devices: &[NodeDevice]) {
     }
 }
 
-/// Runs the random history with this seed on a copy of `team`. Returns a description of the differences, if there are
-/// any.
+/// Runs the random history with this seed on a copy of `team`. Returns a description of the
+/// differences, if there are any.
 async fn play_history(team: &Path, seed: u64) -> Result<(), String> {
     let temp_dir = tempfile::tempdir().unwrap();
     copy_folder(team, temp_dir.path());

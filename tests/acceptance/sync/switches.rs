@@ -1,4 +1,5 @@
-//! The way to sync belongs to the organisation: an owner sets it, and every device follows with its user's consent.
+//! The way to sync belongs to the organisation: an owner sets it, and every device follows with its
+//! user's consent.
 
 use std::fs;
 

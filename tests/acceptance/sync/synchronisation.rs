@@ -1,5 +1,5 @@
-//! Synchronisation of real processes on one computer: people answer offline, synchronise in any order, and
-//! all see the same result.
+//! Synchronisation of real processes on one computer: people answer offline, synchronise in any
+//! order, and all see the same result.
 
 use std::fmt::Write as _;
 
@@ -22,8 +22,8 @@ fn check_same_result(team: &Team) -> Value {
     result
 }
 
-/// Answers all questions with the levels 1 to 4 in turn. The first answer is level `offset + 1`, so that people
-/// disagree.
+/// Answers all questions with the levels 1 to 4 in turn. The first answer is level `offset + 1`, so
+/// that people disagree.
 fn answer_by_sheet(device: &Device, offset: usize) {
     let questions = device.json(&["questions", "five-dimensions"]);
     let mut sheet = "question,level,note\n".to_owned();
@@ -191,7 +191,8 @@ fn run_syncing(device: &Device, args: &[&str]) -> CommandOutput {
     output
 }
 
-/// Repeats a command until `has_synced`. A command gives up on peers after seconds, which a busy machine can take.
+/// Repeats a command until `has_synced`. A command gives up on peers after seconds, which a busy
+/// machine can take.
 #[track_caller]
 fn run_until(device: &Device, args: &[&str], has_synced: impl Fn(&CommandOutput) -> bool) {
     let attempt = |_| {

@@ -9,7 +9,8 @@ pub fn figures<const N: usize>(values: [(&str, f64); N]) -> Figures {
     values.map(|(name, value)| (name.to_owned(), value)).into()
 }
 
-/// Returns the medians of several runs for each of `inputs`. The inputs take turns, so that a disturbance hits all of them.
+/// Returns the medians of several runs for each of `inputs`. The inputs take turns, so that a
+/// disturbance hits all of them.
 pub fn medians<T, const N: usize>(
     runs: usize,
     inputs: &[T; N],

@@ -1,6 +1,8 @@
-//! Measures Muster against its budget, with the reviews of [`muster_world::series`]. `tests/bench/run` starts it.
+//! Measures Muster against its budget, with the reviews of [`muster_world::series`].
+//! `tests/bench/run` starts it.
 //!
-//! Everything runs as shipped: signed, encrypted and on disk. Each run has its own process and its own copy of the data.
+//! Everything runs as shipped: signed, encrypted and on disk. Each run has its own process and its
+//! own copy of the data.
 
 mod data;
 mod figures;
@@ -113,7 +115,8 @@ fn parse_team(size: &str) -> Team {
 fn print_parts(parts: &[&str]) {
     let folder = tempfile::tempdir().unwrap();
     let folder_of = |part: &str| folder.path().join(part);
-    // Playing the reviews takes longest, so all sizes are played at once, before anything is measured.
+    // Playing the reviews takes longest, so all sizes are played at once, before anything is
+    // measured.
     let stages: BTreeMap<&str, Stages> = thread::scope(|scope| {
         let sizes = parts.iter().filter(|it| !["clients", "imports"].contains(it));
         let make = |size| scope.spawn(move || (size, make_stages(size, &folder_of(size))));

@@ -203,7 +203,8 @@ impl Device {
         (Self { node, ..self.clone() }, start)
     }
 
-    /// Answers and sends one question after the other, and waits each time until the snapshot of `peer` has the answer.
+    /// Answers and sends one question after the other, and waits each time until the snapshot of
+    /// `peer` has the answer.
     async fn send_to(&self, peer: &Self) -> Figures {
         let me = self.snapshot().me.unwrap();
         let mut sent = Vec::new();

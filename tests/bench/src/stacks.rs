@@ -1,5 +1,5 @@
-//! The same answers in other stacks, that is, storage libraries and file formats: JSON, SQLite, loro, yrs and Automerge.
-//! Measures how long each takes to load and read all answers.
+//! The same answers in other stacks, that is, storage libraries and file formats: JSON, SQLite,
+//! loro, yrs and Automerge. Measures how long each takes to load and read all answers.
 
 use std::{collections::BTreeMap, path::Path, time::Instant};
 
@@ -109,7 +109,8 @@ fn read_rows(path: &Path) -> PlainAnswers {
     answers
 }
 
-/// Returns the same edits that a person makes in Muster. An answer is one text, which every stack handles best.
+/// Returns the same edits that a person makes in Muster. An answer is one text, which every stack
+/// handles best.
 fn edits_of(team: Team, person: usize) -> Vec<PlainEdit> {
     let mut entries = Vec::new();
     for (question, answer) in series::answers(&team.framework(), person, 1) {

@@ -1,5 +1,5 @@
-//! Fuzz target: a bundle, a handover or any file of a shared folder. A member reads the input as it is, and as the
-//! content of a bundle, a move notice and a refusal.
+//! Fuzz target: a bundle, a handover or any file of a shared folder. A member reads the input as it
+//! is, and as the content of a bundle, a move notice and a refusal.
 
 #![no_main]
 

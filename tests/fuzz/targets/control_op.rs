@@ -1,4 +1,5 @@
-//! Fuzz target: the content of an opened control envelope, of one that distributes keys, and of one with free text.
+//! Fuzz target: the content of an opened control envelope, of one that distributes keys, and of one
+//! with free text.
 
 #![no_main]
 

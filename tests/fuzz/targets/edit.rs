@@ -11,7 +11,8 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let stream = StreamId::from_bytes([6; 16]);
     let device = DeviceId::from_bytes([1; 32]);
     let mut edits: BTreeMap<EditId, DocumentEdit> = BTreeMap::new();
-    // Each edit begins with its length. The bits of the next byte choose its parents among the latest edits.
+    // Each edit begins with its length. The bits of the next byte choose its parents among the
+    // latest edits.
     let mut rest = bytes;
     while let Some(([high, low, choice], tail)) = rest.split_first_chunk::<3>() {
         let length = usize::from(u16::from_be_bytes([*high, *low])).min(tail.len());

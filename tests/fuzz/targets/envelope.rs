@@ -1,4 +1,5 @@
-//! Fuzz target: a record with the right length and checksum, and any content, received by a replica.
+//! Fuzz target: a record with the right length and checksum, and any content, received by a
+//! replica.
 
 #![no_main]
 

@@ -1,4 +1,5 @@
-//! Fuzz target: a saved email that carries an invitation or a sync file, from the file to the opened attachment.
+//! Fuzz target: a saved email that carries an invitation or a sync file, from the file to the
+//! opened attachment.
 
 #![no_main]
 

@@ -1,4 +1,5 @@
-//! Fuzz target: a record from the network, a file or the disk: as it is, and with the right length and checksum.
+//! Fuzz target: a record from the network, a file or the disk: as it is, and with the right length
+//! and checksum.
 
 #![no_main]
 

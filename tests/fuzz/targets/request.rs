@@ -1,4 +1,5 @@
-//! Fuzz target: a request file, and the reply in it. The input is parsed as it is, and with a valid header before it.
+//! Fuzz target: a request file, and the reply in it. The input is parsed as it is, and with a valid
+//! header before it.
 
 #![no_main]
 

@@ -357,7 +357,8 @@ impl Consultant {
         });
     }
 
-    /// Checks the signed score, the questions of the open findings, and how many of the listed findings are fixed.
+    /// Checks the signed score, the questions of the open findings, and how many of the listed
+    /// findings are fixed.
     #[track_caller]
     pub(super) fn assert_state(&self, score: &str, open: &str, fixed: (usize, usize)) {
         let review = self.review();
@@ -379,7 +380,8 @@ impl Consultant {
         }
     }
 
-    /// Returns the outcome of the check that today's page has for the finding that begins with `title`.
+    /// Returns the outcome of the check that today's page has for the finding that begins with
+    /// `title`.
     pub(super) fn evidence(&self, title: &str) -> String {
         let brief = Brief::new(&self.workspace, &self.review()).unwrap();
         let page = BoardSummary::new(&self.workspace, &self.review(), &brief, self.now.date());

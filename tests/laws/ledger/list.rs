@@ -1,4 +1,5 @@
-//! The findings and actions as the facilitator left them, and the figures that every output has to show.
+//! The findings and actions as the facilitator left them, and the figures that every output has to
+//! show.
 
 use std::collections::BTreeMap;
 

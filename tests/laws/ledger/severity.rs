@@ -1,4 +1,5 @@
-//! The table of severity and the order of gaps, written out again, so that the laws don't take them from the product.
+//! The table of severity and the order of gaps, written out again, so that the laws don't take them
+//! from the product.
 
 use std::{cmp::Reverse, sync::LazyLock};
 
@@ -28,7 +29,8 @@ pub(crate) fn gap_severity(framework: &Framework, question: &NodeId, level: usiz
     }
 }
 
-/// Returns the sort key of `question` among gaps of equal severity. Those with equal keys have the order of the pack.
+/// Returns the sort key of `question` among gaps of equal severity. Those with equal keys have the
+/// order of the pack.
 pub(crate) fn priority_key(framework: &Framework, question: &NodeId) -> impl Ord + use<> {
     let node = framework.node(question).unwrap();
     (listed_at(framework, question).unwrap_or(usize::MAX), node.level, Reverse(node.points.clone()))
@@ -53,7 +55,8 @@ impl Weakness {
 }
 
 impl Ledger {
-    /// Returns the subjects that fall short by the ratings of `rated`, or by a check since then. The worst is first.
+    /// Returns the subjects that fall short by the ratings of `rated`, or by a check since then.
+    /// The worst is first.
     pub(crate) fn weaknesses(&self, rated: &Round) -> Vec<Weakness> {
         let then = &rated.ledger;
         let mut all = Vec::new();

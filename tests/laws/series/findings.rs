@@ -41,7 +41,8 @@ impl Series {
         }
     }
 
-    /// Notes Muster's proposals and suggested severities, and compares the rest of the list with the ledger.
+    /// Notes Muster's proposals and suggested severities, and compares the rest of the list with
+    /// the ledger.
     pub(super) fn read_list(&mut self, review: ReviewId) {
         let workspace = self.snapshot();
         let list = workspace.findings(&workspace.reviews[&review]);

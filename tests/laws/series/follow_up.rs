@@ -1,4 +1,5 @@
-//! The work between two reviews: actions are postponed, repriced and added, routines are done, findings are closed.
+//! The work between two reviews: actions are postponed, repriced and added, routines are done,
+//! findings are closed.
 
 use muster_base::{
     exact::Exact,

@@ -1,4 +1,5 @@
-//! Limits on the work and the bytes of everyday steps, with an ordinary team's data. No test here measures a time.
+//! Limits on the work and the bytes of everyday steps, with an ordinary team's data. No test here
+//! measures a time.
 
 use std::{sync::LazyLock, time::Duration};
 
@@ -61,7 +62,8 @@ fn total_bytes(records: &[Vec<u8>]) -> usize {
     records.iter().map(Vec::len).sum()
 }
 
-/// Returns the work of `start` and of showing the current result with its trend, and the number of reviews that were read.
+/// Returns the work of `start` and of showing the current result with its trend, and the number of
+/// reviews that were read.
 fn work_until_result(start: impl FnOnce() -> Replica) -> (Work, usize) {
     let (workspace, work) = measure(|| {
         let mut replica = start();

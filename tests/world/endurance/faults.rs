@@ -1,8 +1,8 @@
-//! Tests with a failure at every call of a store: what was reported as saved must still be there, and a failed step can
-//! be repeated.
+//! Tests with a failure at every call of a store: what was reported as saved must still be there,
+//! and a failed step can be repeated.
 //!
-//! The steps run once to count the calls, then once for each call and each kind of failure. By default only some calls
-//! are tested; `MUSTER_FAULTS=all` tests all of them.
+//! The steps run once to count the calls, then once for each call and each kind of failure. By
+//! default only some calls are tested; `MUSTER_FAULTS=all` tests all of them.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -207,7 +207,8 @@ impl FaultTest {
         Ok(Vec::new())
     }
 
-    /// Checks that Ana's device shows what its log contains, and that nothing reported as saved is lost.
+    /// Checks that Ana's device shows what its log contains, and that nothing reported as saved is
+    /// lost.
     fn check(&mut self, context: &str) {
         let ana = self.world.device("ana");
         let disk_fault = ana.disk_fault.clone();
@@ -244,7 +245,8 @@ impl FaultTest {
                         self.world.device("ana").replica.refresh().unwrap();
                     }
                     self.check(&context);
-                    // The user tries again. If the step took effect despite the error, the retry may be refused.
+                    // The user tries again. If the step took effect despite the error, the retry
+                    // may be refused.
                     match step(&mut self) {
                         Ok(ids) => self.saved.extend(ids),
                         Err(StepError::Refused(_)) => {}

@@ -1,12 +1,14 @@
 //! Runs of the simulated team with an unreliable shared folder.
 //!
-//! `MUSTER_SEEDS=N` sets the number of runs, `MUSTER_SEED=S` the first seed, and `MUSTER_STEPS` the number of events.
+//! `MUSTER_SEEDS=N` sets the number of runs, `MUSTER_SEED=S` the first seed, and `MUSTER_STEPS` the
+//! number of events.
 
 use muster_world::folder_simulation::run_folder_seeds;
 
 use super::simulation::setting;
 
-/// With this seed, a removal brings an owner's device as many operations and keys as it takes keys away.
+/// With this seed, a removal brings an owner's device as many operations and keys as it takes keys
+/// away.
 #[test]
 fn files_that_waited_for_a_key_are_read_after_a_removal() {
     run_folder_seeds(1992..1993, 60);

@@ -1,7 +1,9 @@
-//! The law of joining: answers that have a route end up counted or in the list that waits, and each side's status is true.
+//! The law of joining: answers that have a route end up counted or in the list that waits, and each
+//! side's status is true.
 //!
-//! The devices are real nodes, and each is off except during its own step. The invited people never come back at the end.
-//! `MUSTER_SEEDS=N` sets the number of runs, `MUSTER_SEED=S` the first seed, and `MUSTER_STEPS` the number of steps.
+//! The devices are real nodes, and each is off except during its own step. The invited people never
+//! come back at the end. `MUSTER_SEEDS=N` sets the number of runs, `MUSTER_SEED=S` the first seed,
+//! and `MUSTER_STEPS` the number of steps.
 
 mod device;
 mod sleeping;
@@ -35,7 +37,8 @@ use super::simulation::setting;
 use device::Device;
 
 const NAMES: [&str; 3] = ["Ben", "Cleo", "Dan"];
-/// The seed in which Ben sends his answers, and then opens an invitation from before the keys changed.
+/// The seed in which Ben sends his answers, and then opens an invitation from before the keys
+/// changed.
 const OLDER_INVITATION: u64 = 1002;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -191,7 +194,8 @@ impl Team {
                     .find(|it| it.is_open() && it.name == person.name)
                 {
                     lead.commit(Edit::RevokeInvite(it.id)).await;
-                    // What was on its way with it is refused, so the person needs another invitation.
+                    // What was on its way with it is refused, so the person needs another
+                    // invitation.
                     person.letters.retain(|letter| letter.ticket.invite_id() != it.id);
                     person.promised = None;
                 }

@@ -49,8 +49,8 @@ impl ManyDevices {
         }
     }
 
-    /// Syncs all devices. They are divided into groups that sync in parallel. Then one device of each group syncs with
-    /// the others, and the groups sync again.
+    /// Syncs all devices. They are divided into groups that sync in parallel. Then one device of
+    /// each group syncs with the others, and the groups sync again.
     fn sync_all(&mut self) {
         let group_count = thread::available_parallelism().map_or(1, NonZero::get);
         let groups: Vec<Vec<String>> =
@@ -77,7 +77,8 @@ impl ManyDevices {
         }
     }
 
-    /// Checks that all devices show the same result, with `answer_count` answers of every member, and the right notes.
+    /// Checks that all devices show the same result, with `answer_count` answers of every member,
+    /// and the right notes.
     fn check(&mut self, answer_count: usize) {
         let first = self.world.snapshot("p0");
         for name in &self.names {
@@ -101,8 +102,8 @@ impl ManyDevices {
         }
     }
 
-    /// Plays a review with a new facilitator and a removal. Returns the bytes of all keys, and of the operations, which
-    /// publish some.
+    /// Plays a review with a new facilitator and a removal. Returns the bytes of all keys, and of
+    /// the operations, which publish some.
     fn bytes_for_keys(mut self) -> usize {
         let [promoted, removed] = ["p1", "p2"].map(|it| self.world.snapshot(it).me.unwrap());
         let edits = [
@@ -127,7 +128,8 @@ impl ManyDevices {
     }
 }
 
-/// Prints the time from the answers until all devices show them, for the first round and the next one.
+/// Prints the time from the answers until all devices show them, for the first round and the next
+/// one.
 #[test]
 #[expect(clippy::print_stdout, reason = "the duration is worth knowing")]
 #[expect(clippy::disallowed_methods, reason = "the test measures a duration")]

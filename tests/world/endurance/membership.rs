@@ -1,10 +1,12 @@
 //! Exhaustive check of members, invitations and keys, on real replicas.
 //!
-//! In a few small organisations it plays every pair of concurrent moves, and delivers them in both orders. Every member
-//! writes after every delivery. [`promises`] then checks who can decrypt what, and that the devices agree.
+//! In a few small organisations it plays every pair of concurrent moves, and delivers them in both
+//! orders. Every member writes after every delivery. [`promises`] then checks who can decrypt what,
+//! and that the devices agree.
 //!
-//! `MUSTER_MOVES=N` plays histories of N moves, in which a move may have seen an earlier one. From 3 on, it adds the pairs of
-//! an organisation in which every device tries everything. `MUSTER_EVERY=N` plays only every Nth case, after skipping `MUSTER_SKIP`.
+//! `MUSTER_MOVES=N` plays histories of N moves, in which a move may have seen an earlier one. From
+//! 3 on, it adds the pairs of an organisation in which every device tries everything.
+//! `MUSTER_EVERY=N` plays only every Nth case, after skipping `MUSTER_SKIP`.
 
 mod forgery;
 mod moves;
@@ -33,7 +35,8 @@ struct Step {
 /// The moves that each device may make.
 type Moves<'a> = &'a [(Name, &'a [Move])];
 
-/// Returns the histories of `length` steps. Of those that differ only in the order of concurrent steps, it has one.
+/// Returns the histories of `length` steps. Of those that differ only in the order of concurrent
+/// steps, it has one.
 fn histories(moves: Moves<'_>, length: u64) -> Vec<Vec<Step>> {
     if length == 0 {
         return vec![Vec::new()];
@@ -63,7 +66,8 @@ fn has_concurrent_steps(history: &[Step]) -> bool {
         .any(|(first, it)| it[0].device != it[1].device && it[1].after != Some(first))
 }
 
-/// Plays `history` on a copy of `start`, and delivers its steps in `order`. Returns whether all moves were allowed.
+/// Plays `history` on a copy of `start`, and delivers its steps in `order`. Returns whether all
+/// moves were allowed.
 fn play(start: &Team, history: &[Step], order: &[usize]) -> Result<bool, String> {
     let mut team = start.copy();
     for step in history {

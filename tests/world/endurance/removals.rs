@@ -1,11 +1,12 @@
-//! Runs of the stories in which an owner loses their rights. `MUSTER_SEEDS=N` sets their number, and `MUSTER_SEED=S` the
-//! first seed.
+//! Runs of the stories in which an owner loses their rights. `MUSTER_SEEDS=N` sets their number,
+//! and `MUSTER_SEED=S` the first seed.
 
 use muster_world::removal_simulation::{Cases, run_story};
 
 use super::simulation::setting;
 
-/// In these stories the loser revokes their own rights from an old copy, or the attackers' side splits.
+/// In these stories the loser revokes their own rights from an old copy, or the attackers' side
+/// splits.
 #[test]
 fn stories_that_once_failed() {
     for seed in [189, 226, 347, 478, 569, 717, 727, 1294] {

@@ -1,8 +1,8 @@
-//! Runs of the random simulation: nothing is lost, no sealed or forged content is shown, and all devices show the same
-//! in the end.
+//! Runs of the random simulation: nothing is lost, no sealed or forged content is shown, and all
+//! devices show the same in the end.
 //!
-//! `MUSTER_SEEDS=N` sets the number of scenarios, `MUSTER_SEED=S` the first seed, and `MUSTER_DEVICES` and
-//! `MUSTER_STEPS` the numbers of devices and steps.
+//! `MUSTER_SEEDS=N` sets the number of scenarios, `MUSTER_SEED=S` the first seed, and
+//! `MUSTER_DEVICES` and `MUSTER_STEPS` the numbers of devices and steps.
 
 use muster_world::simulation::{Scenario, run_scenario, run_seeds};
 

@@ -1,5 +1,5 @@
-//! A device that leaves old reviews unread shows the same as one that reads everything. `MUSTER_SEEDS=N` sets the number of
-//! stories, and `MUSTER_SEED=S` the first seed.
+//! A device that leaves old reviews unread shows the same as one that reads everything.
+//! `MUSTER_SEEDS=N` sets the number of stories, and `MUSTER_SEED=S` the first seed.
 
 use std::{fmt::Debug, sync::Arc};
 
@@ -142,7 +142,8 @@ impl Story {
         self.world.sync_all();
     }
 
-    /// Compares the device `name`, as it runs and after a restart, with a copy that reads everything.
+    /// Compares the device `name`, as it runs and after a restart, with a copy that reads
+    /// everything.
     fn compare(&mut self, name: &str, context: &str) {
         let crypto = Arc::clone(self.world.crypto());
         let records = self.world.records(name);

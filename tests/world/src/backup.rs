@@ -1,4 +1,5 @@
-//! The owners' backups. Whenever one counts as backed up, the code on its user's paper has to bring everything back.
+//! The owners' backups. Whenever one counts as backed up, the code on its user's paper has to bring
+//! everything back.
 
 #![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 
@@ -62,7 +63,8 @@ impl Backup {
         }
     }
 
-    /// Brings the backup up to date, and restores it. Returns the name of the case, or what went wrong.
+    /// Brings the backup up to date, and restores it. Returns the name of the case, or what went
+    /// wrong.
     pub(crate) fn connect(
         &mut self,
         replica: &mut Replica,
@@ -110,7 +112,8 @@ impl Backup {
         Err("its writing never ends".to_owned())
     }
 
-    /// Restores a current backup as the node does, unless the device warns that its user may lack the code.
+    /// Restores a current backup as the node does, unless the device warns that its user may lack
+    /// the code.
     fn restore(
         &self,
         replica: &mut Replica,

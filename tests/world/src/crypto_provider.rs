@@ -1,9 +1,11 @@
-//! Deterministic [`CryptoProvider`] for simulations: randomness from a seed, and a cache of costly results.
+//! Deterministic [`CryptoProvider`] for simulations: randomness from a seed, and a cache of costly
+//! results.
 //!
-//! All devices of a simulated world share the cache: a signature is checked once, not by every device.
+//! All devices of a simulated world share the cache: a signature is checked once, not by every
+//! device.
 //!
-//! The age crate accepts no external source of randomness. This module writes age files itself, with an ephemeral key
-//! from the seed; the shipped code opens them.
+//! The age crate accepts no external source of randomness. This module writes age files itself,
+//! with an ephemeral key from the seed; the shipped code opens them.
 
 #![expect(clippy::disallowed_types, reason = "the devices of a world share the cache")]
 

@@ -1,7 +1,7 @@
 //! A store that fails at a chosen call.
 //!
-//! All calls are counted, and the chosen one fails. Everything that was reported as stored before must still be there
-//! afterwards.
+//! All calls are counted, and the chosen one fails. Everything that was reported as stored before
+//! must still be there afterwards.
 
 #![expect(clippy::disallowed_types, reason = "the mutex stands for a file with two connections")]
 
@@ -25,7 +25,8 @@ use muster_sync::{
 pub enum Fault {
     /// The call does nothing. The next one works again.
     NotDone,
-    /// The call takes effect, but reports an error. Within a transaction, only half of its envelopes are written.
+    /// The call takes effect, but reports an error. Within a transaction, only half of its
+    /// envelopes are written.
     HalfDone,
     /// This call and all later ones do nothing, as after a power cut.
     PowerLost,
@@ -131,7 +132,8 @@ impl FaultyStore {
         Self { inner: Arc::new(Mutex::new(inner)), trigger, is_in_transaction: false }
     }
 
-    /// Returns a function that reads rows of this store, as a second database connection does. Its calls never fail.
+    /// Returns a function that reads rows of this store, as a second database connection does. Its
+    /// calls never fail.
     pub(crate) fn row_reader(&self) -> ReadRows {
         let inner = Arc::clone(&self.inner);
         Arc::new(move |rows| {

@@ -1,10 +1,10 @@
 //! Random simulation of a team that exchanges through a shared folder, from a seed.
 //!
-//! Devices take turns with the real [`FolderSync`], one at a time. The folder delays, reorders, cuts, renames,
-//! duplicates, deletes and rolls back files. Meanwhile people join through it, answer, attach files, are removed by
-//! either of two owners, and lose their knowledge of the folder; devices are killed while they write, are cloned, or
-//! meet on a network. In some runs all notes are erased. Both owners keep a backup, which is restored whenever it counts as
-//! backed up.
+//! Devices take turns with the real [`FolderSync`], one at a time. The folder delays, reorders,
+//! cuts, renames, duplicates, deletes and rolls back files. Meanwhile people join through it,
+//! answer, attach files, are removed by either of two owners, and lose their knowledge of the
+//! folder; devices are killed while they write, are cloned, or meet on a network. In some runs all
+//! notes are erased. Both owners keep a backup, which is restored whenever it counts as backed up.
 //!
 //! A seed determines the events and the records. The encryption of the files is random.
 
@@ -308,7 +308,8 @@ impl Team {
         }
     }
 
-    /// Lets a newcomer look into the folder, as the node does. Returns the reason if they were refused.
+    /// Lets a newcomer look into the folder, as the node does. Returns the reason if they were
+    /// refused.
     fn check_request(&mut self, name: &str) -> Option<String> {
         self.cloud.download(name, None);
         let Newcomer { identity, request } = self.newcomers.get(name)?;
@@ -405,7 +406,8 @@ impl Team {
         }
     }
 
-    /// Takes a turn while the cloud service works well. Returns the number of files written and deleted.
+    /// Takes a turn while the cloud service works well. Returns the number of files written and
+    /// deleted.
     fn visit_fully(&mut self, name: &str) -> (usize, usize) {
         self.cloud.download(name, None);
         let changes = self.take_turn(name, Urgency::Now, TurnEnd::Regular);
@@ -427,8 +429,8 @@ impl Team {
         self.cloud.upload(name, Some(&mut self.rng));
     }
 
-    /// Reads and writes the device's copy of the folder, as the node does. Returns the number of files written and
-    /// deleted.
+    /// Reads and writes the device's copy of the folder, as the node does. Returns the number of
+    /// files written and deleted.
     fn take_turn(&mut self, name: &str, urgency: Urgency, end: TurnEnd) -> (usize, usize) {
         let mut client = self.client(name).clone();
         self.read_folder(name, &mut client);

@@ -1,7 +1,9 @@
-//! Forged operations of a malicious member: correctly encrypted and signed, but without the right to write them.
+//! Forged operations of a malicious member: correctly encrypted and signed, but without the right
+//! to write them.
 //!
-//! **Invariant:** no device may show forged content. So that checks can find it, every forged text contains [`FORGED`].
-//! The exception is [`Attack::Equivocate`]: its two status reports are allowed, and devices keep both.
+//! **Invariant:** no device may show forged content. So that checks can find it, every forged text
+//! contains [`FORGED`]. The exception is [`Attack::Equivocate`]: its two status reports are
+//! allowed, and devices keep both.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -106,7 +108,8 @@ pub struct AttackTarget {
 }
 
 impl AttackTarget {
-    /// Chooses a target in the attacker's workspace; `None` if there is no review or no other member.
+    /// Chooses a target in the attacker's workspace; `None` if there is no review or no other
+    /// member.
     pub fn choose(snapshot: &Workspace, rng: &mut SeededRng) -> Option<Self> {
         let review = snapshot.current_review()?;
         let framework = snapshot.framework_of(review)?;
@@ -190,8 +193,8 @@ impl Insider {
         insider
     }
 
-    /// Takes the keys for this device from an envelope. If this device wrote the envelope, also updates the end of its
-    /// log.
+    /// Takes the keys for this device from an envelope. If this device wrote the envelope, also
+    /// updates the end of its log.
     fn collect_keys(&mut self, envelope: &VerifiedEnvelope) {
         let header = envelope.header();
         if header.author == self.identity.device_id() && header.seq > self.seq {
@@ -285,8 +288,8 @@ impl Insider {
         }
     }
 
-    /// Writes operations that only the victim can decrypt. If the victim's device built on them, all other devices would
-    /// wait for them forever.
+    /// Writes operations that only the victim can decrypt. If the victim's device built on them,
+    /// all other devices would wait for them forever.
     fn forge_with_private_key(&mut self, target: &AttackTarget, dossier: StreamId) -> Vec<Vec<u8>> {
         let key = self.random_key();
         let wrap = target.device.as_ref().and_then(|it| {
@@ -338,7 +341,8 @@ impl Insider {
         prepared.unwrap_or_default()
     }
 
-    /// Returns an envelope with `edit` in the dossier of `assessment`, written as if the dossier were empty.
+    /// Returns an envelope with `edit` in the dossier of `assessment`, written as if the dossier
+    /// were empty.
     pub fn forge_dossier_edit(
         &mut self,
         assessment: AssessmentId,

@@ -1,7 +1,8 @@
 //! Random stories in which an owner is removed, is demoted or has a laptop stolen.
 //!
-//! In a *hostile* story the loser keeps their devices, older copies of them and the recovery code, writes with all of
-//! them, and reaches any colleague at any time. In an *honest* one they only work on until they hear of it.
+//! In a *hostile* story the loser keeps their devices, older copies of them and the recovery code,
+//! writes with all of them, and reaches any colleague at any time. In an *honest* one they only
+//! work on until they hear of it.
 
 #![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 
@@ -53,7 +54,8 @@ struct Story<'a> {
     remover: String,
     honest: Vec<String>,
     hostile: Vec<String>,
-    /// Honest devices that have applied the revocation, with the fingerprints of the signed reviews that they showed since.
+    /// Honest devices that have applied the revocation, with the fingerprints of the signed reviews
+    /// that they showed since.
     informed: BTreeMap<String, BTreeMap<ReviewId, String>>,
     /// The operations of the revocation.
     revocation: Vec<EnvelopeId>,
@@ -65,8 +67,8 @@ struct Story<'a> {
 /// Plays the story of `seed`, and adds to `cases`. Every fourth is honest.
 ///
 /// # Panics
-/// If a removal is undone, a signed review changes, the loser can open something new, a backup doesn't restore,
-/// or honest devices don't converge.
+/// If a removal is undone, a signed review changes, the loser can open something new, a backup
+/// doesn't restore, or honest devices don't converge.
 pub fn run_story(seed: u64, cases: &mut Cases) {
     let mut story = Story::begin(seed, cases);
     story.revoke();
@@ -373,7 +375,8 @@ impl<'a> Story<'a> {
         }
     }
 
-    /// Checks that an informed device keeps the revocation, the rights of all others, and its signed reviews.
+    /// Checks that an informed device keeps the revocation, the rights of all others, and its
+    /// signed reviews.
     fn check(&mut self, name: &str) {
         let shown = self.world.snapshot(name);
         let seed = self.seed;

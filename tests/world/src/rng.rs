@@ -54,7 +54,8 @@ impl SeededRng {
         out
     }
 
-    /// Returns a corrupted copy of `bytes`: bits are flipped, or parts are removed, added, moved or repeated.
+    /// Returns a corrupted copy of `bytes`: bits are flipped, or parts are removed, added, moved or
+    /// repeated.
     pub fn corrupt(&mut self, bytes: &[u8]) -> Vec<u8> {
         let mut out = bytes.to_vec();
         for _ in 0..=self.below(4) {

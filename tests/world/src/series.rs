@@ -1,8 +1,8 @@
 //! A realistic workspace for budgets and benchmarks: blind reviews that follow each other.
 //!
-//! Everyone answers every question, with a note on every fourth. A quarter of the people have Muster, at most 25. The others are
-//! guests who return a sheet. Each review gets decisions, findings, a summary and actions with owners, and is finished before the
-//! next one opens.
+//! Everyone answers every question, with a note on every fourth. A quarter of the people have
+//! Muster, at most 25. The others are guests who return a sheet. Each review gets decisions,
+//! findings, a summary and actions with owners, and is finished before the next one opens.
 
 #![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 
@@ -68,7 +68,8 @@ impl Team {
     }
 }
 
-/// Returns the answers of the person with this number in the review with this number. They are the same in every run.
+/// Returns the answers of the person with this number in the review with this number. They are the
+/// same in every run.
 pub fn answers(
     framework: &Framework,
     person: usize,
@@ -117,7 +118,8 @@ fn name_of(person: usize) -> String {
 
 /// A team that carries out one review after the other. Its methods panic if a step is refused.
 ///
-/// Only the facilitator's device is complete. To save time, the others receive no answers and no dossier.
+/// Only the facilitator's device is complete. To save time, the others receive no answers and no
+/// dossier.
 #[derive(Debug)]
 pub struct Series {
     pub world: World,

@@ -1,12 +1,14 @@
 //! Random simulation of a few devices, from a seed.
 //!
-//! Members answer and edit, connections break and delay messages, clocks jump, devices crash, are cloned, and are
-//! restored from old backups or with the recovery code, facilitators record for guests, and some members attack. A [`Scenario`] is a list of steps that can be repeated, and shortened after a
-//! failure. Devices use the real sync sessions, and every message has a random delay. Keys, nonces and ids come from
-//! the seed too, so a seed always gives the same bytes, except for the encryption of bundles.
+//! Members answer and edit, connections break and delay messages, clocks jump, devices crash, are
+//! cloned, and are restored from old backups or with the recovery code, facilitators record for
+//! guests, and some members attack. A [`Scenario`] is a list of steps that can be repeated, and
+//! shortened after a failure. Devices use the real sync sessions, and every message has a random
+//! delay. Keys, nonces and ids come from the seed too, so a seed always gives the same bytes,
+//! except for the encryption of bundles.
 //!
-//! Ana founds the workspace and owns it; her first device is number 0, called `ana`. Other devices are `p1`, `p2` and
-//! so on.
+//! Ana founds the workspace and owns it; her first device is number 0, called `ana`. Other devices
+//! are `p1`, `p2` and so on.
 
 mod check;
 mod dossier;
@@ -97,7 +99,8 @@ impl RunSummary {
     }
 }
 
-/// Runs a scenario. An error describes the first violated rule, such as “p2 could reveal or close the review”.
+/// Runs a scenario. An error describes the first violated rule, such as “p2 could reveal or close
+/// the review”.
 pub fn run_scenario(scenario: &Scenario) -> Result<RunSummary, String> {
     let outcome = catch_unwind(AssertUnwindSafe(|| {
         let mut simulation = Simulation::new(scenario);
@@ -177,8 +180,8 @@ struct Simulation {
     backups: BTreeMap<String, [Vec<Vec<u8>>; 2]>,
     waiting: Vec<WaitingEdit>,
     sealed_later: usize,
-    /// Envelopes that were reported as saved and can't have been lost, with the device that wrote them: `None` if that
-    /// device was restored from a backup without them.
+    /// Envelopes that were reported as saved and can't have been lost, with the device that wrote
+    /// them: `None` if that device was restored from a backup without them.
     saved_by: BTreeMap<EnvelopeId, Option<String>>,
     /// Records of another workspace.
     foreign_records: Vec<Vec<u8>>,

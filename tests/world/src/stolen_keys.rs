@@ -1,4 +1,5 @@
-//! Decryption as a modified program would do it: with every key that a secret leads to, whatever the history allows.
+//! Decryption as a modified program would do it: with every key that a secret leads to, whatever
+//! the history allows.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +27,8 @@ pub fn verify_all(
     parsed.filter_map(|it| it.verify_with(crypto, workspace).ok()).collect()
 }
 
-/// Returns the payloads of all `envelopes` that the secrets of `holders` lead to, except those of the public keys stream.
+/// Returns the payloads of all `envelopes` that the secrets of `holders` lead to, except those of
+/// the public keys stream.
 pub fn open_all(
     crypto: &dyn CryptoProvider,
     envelopes: &[VerifiedEnvelope],

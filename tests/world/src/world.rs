@@ -1,7 +1,8 @@
 //! Members' devices, each a replica in memory, which exchange records with the real sync sessions.
 //!
-//! The clock is simulated. Keys and nonces are random, unless a world is created from a seed: then its bytes are always
-//! the same. *Due operations* are those that a replica writes by itself, such as keys for new members.
+//! The clock is simulated. Keys and nonces are random, unless a world is created from a seed: then
+//! its bytes are always the same. *Due operations* are those that a replica writes by itself, such
+//! as keys for new members.
 
 #![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 
@@ -91,7 +92,8 @@ pub struct World {
     /// Cache of verified envelopes, because devices restart often.
     verified: BTreeMap<[u8; 32], VerifiedEnvelope>,
     crypto: Arc<dyn CryptoProvider>,
-    /// Stored documents of the devices that were restarted. They stay when a log goes back to a backup.
+    /// Stored documents of the devices that were restarted. They stay when a log goes back to a
+    /// backup.
     documents: Option<tempfile::TempDir>,
 }
 
@@ -230,8 +232,8 @@ impl World {
         self.admit(host, name, &person);
     }
 
-    /// Adds another device, called `name`, for the member `person`. The owner who uses `host` invites them again, while their
-    /// other devices know nothing of it.
+    /// Adds another device, called `name`, for the member `person`. The owner who uses `host`
+    /// invites them again, while their other devices know nothing of it.
     pub fn reinvite(&mut self, host: &str, name: &str, person: &str) {
         self.admit(host, name, person);
     }
@@ -372,7 +374,8 @@ impl World {
         self.device(name).replica.write_due_operations(now)
     }
 
-    /// Returns all records of the device `name` by author and sequence number, also those without their payload.
+    /// Returns all records of the device `name` by author and sequence number, also those without
+    /// their payload.
     ///
     /// # Panics
     /// If the store doesn't return its records.
@@ -384,7 +387,8 @@ impl World {
         ids.extend(replica.missing_payloads());
         let found = disk_fault.without_faults(|| replica.read_records(&ids, usize::MAX));
         let mut records = found.expect("a store in memory returns its records").0;
-        // Sorted by author and number, so that a seed selects the same records although their ids are random.
+        // Sorted by author and number, so that a seed selects the same records although their ids
+        // are random.
         records.sort_by_cached_key(|it| {
             let author = it.get(AUTHOR_BYTES);
             let seq = it.get(SEQ_BYTES);
@@ -532,7 +536,8 @@ impl World {
         self.devices.extend(part.devices);
     }
 
-    /// Syncs many devices along a tree until nothing is left to exchange. Returns whether they finish.
+    /// Syncs many devices along a tree until nothing is left to exchange. Returns whether they
+    /// finish.
     pub fn sync_as_tree(&mut self, names: &[String]) -> bool {
         for _round in 0..12 {
             let mut transferred = 0;

@@ -1,4 +1,5 @@
-//! Reading and writing of the files that arguments name, with limits of size; and the default data directory.
+//! Reading and writing of the files that arguments name, with limits of size; and the default data
+//! directory.
 
 use std::{
     io::{self, BufRead as _, IsTerminal as _, Read as _},
@@ -17,7 +18,8 @@ use muster_system::{
 pub(crate) use self::output_files::Overwrite;
 use crate::output::failure::Failure;
 
-/// Returns the data directory: the given one, the one beside a portable program, or else the default for this user.
+/// Returns the data directory: the given one, the one beside a portable program, or else the
+/// default for this user.
 pub(crate) fn data_dir(given: Option<&Path>) -> Result<PathBuf, Failure> {
     let chosen = given.map(Path::to_owned).or_else(installation::portable_data_dir);
     chosen.or_else(data_location::default_data_dir).ok_or_else(|| {
@@ -28,7 +30,8 @@ pub(crate) fn data_dir(given: Option<&Path>) -> Result<PathBuf, Failure> {
     })
 }
 
-/// Returns the error for a portable program that couldn't make its data directory `data_dir` at its start.
+/// Returns the error for a portable program that couldn't make its data directory `data_dir` at its
+/// start.
 pub(crate) fn unwritable_stick(data_dir: &Path) -> Option<Failure> {
     let is_missing = installation::portable_data_dir()? == data_dir && !data_dir.is_dir();
     let folder = installation::portable_folder().filter(|_| is_missing)?;
@@ -46,7 +49,8 @@ pub(crate) fn read_file(path: &Path, limit: u64) -> Result<Vec<u8>, Failure> {
     read_checked_file(path, limit, |_start| Ok(()))
 }
 
-/// Reads a file of at most `limit` bytes. `check` refuses a file of another kind by its first 64 bytes.
+/// Reads a file of at most `limit` bytes. `check` refuses a file of another kind by its first 64
+/// bytes.
 pub(crate) fn read_checked_file(
     path: &Path,
     limit: u64,
@@ -70,8 +74,8 @@ pub(crate) fn read_checked_file(
     Ok(bytes)
 }
 
-/// Returns the format that the extension of `path` names, in upper or lower case. Without an extension it is the
-/// first of `formats`.
+/// Returns the format that the extension of `path` names, in upper or lower case. Without an
+/// extension it is the first of `formats`.
 pub(crate) fn format_of<T: Copy>(path: &Path, formats: &[(&str, T)]) -> Result<T, Failure> {
     let extension = path.extension().map(|it| it.to_string_lossy().to_lowercase());
     let found = match &extension {
@@ -96,8 +100,8 @@ pub(crate) fn read_stdin(limit: u64) -> Result<Vec<u8>, Failure> {
     check_length(bytes, limit, "Standard input")
 }
 
-/// Reads the next line of standard input that isn't blank or a comment, as the file of a recovery code has. Returns an
-/// empty text at its end.
+/// Reads the next line of standard input that isn't blank or a comment, as the file of a recovery
+/// code has. Returns an empty text at its end.
 pub(crate) fn read_stdin_line() -> Result<String, Failure> {
     for line in io::stdin().lock().take(MAX_PASSPHRASE).lines() {
         let line = line.map_err(|err| Failure::file("read", Path::new("Standard input"), &err))?;
@@ -112,8 +116,8 @@ pub(crate) fn read_stdin_line() -> Result<String, Failure> {
 /// Maximum length of a passphrase, in bytes.
 const MAX_PASSPHRASE: u64 = 4 << 10;
 
-/// Parses the argument of an option that reads a secret from standard input. Only `-` is accepted, because a secret
-/// in an argument would stay in the shell's history.
+/// Parses the argument of an option that reads a secret from standard input. Only `-` is accepted,
+/// because a secret in an argument would stay in the shell's history.
 pub(crate) fn parse_stdin_mark(text: &str) -> Result<String, String> {
     if text == "-" {
         Ok(text.to_owned())
@@ -122,7 +126,8 @@ pub(crate) fn parse_stdin_mark(text: &str) -> Result<String, String> {
     }
 }
 
-/// Asks for a secret on the terminal, without showing it. Returns `None` if standard input is a pipe or a file.
+/// Asks for a secret on the terminal, without showing it. Returns `None` if standard input is a
+/// pipe or a file.
 pub(crate) fn prompt_secret(prompt: &str) -> Result<Option<String>, Failure> {
     if !io::stdin().is_terminal() {
         return Ok(None);
@@ -135,7 +140,8 @@ pub(crate) fn prompt_secret(prompt: &str) -> Result<Option<String>, Failure> {
     })
 }
 
-/// Reads a secret of at most `limit` bytes: one hidden line on a terminal, else all of standard input.
+/// Reads a secret of at most `limit` bytes: one hidden line on a terminal, else all of standard
+/// input.
 pub(crate) fn read_secret(prompt: &str, limit: u64) -> Result<Vec<u8>, Failure> {
     match prompt_secret(prompt)? {
         Some(typed) => check_length(typed.into_bytes(), limit, "The input"),
@@ -148,7 +154,8 @@ pub(crate) fn read_passphrase(prompt: &str) -> Result<Passphrase, Failure> {
     parse_passphrase(&read_secret(prompt, MAX_PASSPHRASE)?)
 }
 
-/// Reads a new passphrase. On a terminal it has to be typed twice, because a typing error would lock the user out.
+/// Reads a new passphrase. On a terminal it has to be typed twice, because a typing error would
+/// lock the user out.
 pub(crate) fn read_new_passphrase() -> Result<Passphrase, Failure> {
     let passphrase = read_secret("New passphrase:", MAX_PASSPHRASE)?;
     if prompt_secret("Repeat the passphrase:")?.is_some_and(|it| it.as_bytes() != passphrase) {
@@ -196,8 +203,8 @@ pub(crate) fn check_can_write(path: &Path, overwrite: Overwrite) -> Result<(), F
         .map_err(|err| Failure::file("written", path, &err))
 }
 
-/// Writes a file atomically, readable by its owner only, and checks it by reading it again. Pipes and devices are
-/// written directly.
+/// Writes a file atomically, readable by its owner only, and checks it by reading it again. Pipes
+/// and devices are written directly.
 pub(crate) fn write_file(path: &Path, bytes: &[u8], overwrite: Overwrite) -> Result<(), Failure> {
     output_files::save_file(path, bytes, overwrite)
         .map_err(|err| CaseError::not_written(path, &err).into())

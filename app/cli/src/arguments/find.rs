@@ -1,6 +1,8 @@
-//! Finds an object by the name or id that the user typed (`wanted`), or fails with a list of the available ones.
+//! Finds an object by the name or id that the user typed (`wanted`), or fails with a list of the
+//! available ones.
 //!
-//! `matching` compares names. Commands that remove or end something use `exact`, which accepts no abbreviations.
+//! `matching` compares names. Commands that remove or end something use `exact`, which accepts no
+//! abbreviations.
 
 mod devices;
 mod exact;
@@ -39,8 +41,8 @@ use self::matching::{
 };
 use crate::output::failure::Failure;
 
-/// Finds the given workspace, or the only one. Locked workspaces are counted, so that a command never changes
-/// another one by mistake.
+/// Finds the given workspace, or the only one. Locked workspaces are counted, so that a command
+/// never changes another one by mistake.
 pub(crate) fn workspace(
     node_state: &NodeState,
     wanted: Option<&str>,
@@ -162,8 +164,8 @@ fn describe_locked(node_state: &NodeState) -> String {
     format!("{n} {verb} locked ({}). {}", ids.join(", "), unlock_remedy(node_state, &locked))
 }
 
-/// Finds the given review, or the last opened one that isn't closed. Fails if several assessments have open
-/// reviews, so that a command never changes another one by mistake.
+/// Finds the given review, or the last opened one that isn't closed. Fails if several assessments
+/// have open reviews, so that a command never changes another one by mistake.
 pub(crate) fn review(workspace: &Workspace, wanted: Option<&str>) -> Result<Arc<Review>, Failure> {
     let Some(wanted) = wanted else {
         let current = workspace.current_reviews();
@@ -232,8 +234,8 @@ pub(crate) fn framework_of<'a>(
     })
 }
 
-/// Finds the given assessment, or the only one. Of an assessment that was migrated to newer framework versions, it
-/// returns the latest successor, unless the id of an earlier one is given.
+/// Finds the given assessment, or the only one. Of an assessment that was migrated to newer
+/// framework versions, it returns the latest successor, unless the id of an earlier one is given.
 pub(crate) fn assessment<'a>(
     workspace: &'a Workspace,
     wanted: Option<&str>,
@@ -267,7 +269,8 @@ pub(crate) fn assessment<'a>(
     }
 }
 
-/// Finds a member by name or id. If a current and a removed member match equally well, the current one wins.
+/// Finds a member by name or id. If a current and a removed member match equally well, the current
+/// one wins.
 pub(crate) fn member<'a>(workspace: &'a Workspace, wanted: &str) -> Result<&'a Member, Failure> {
     if muster_base::names::is_reserved_name(wanted)
         && let Some(me) = workspace.own_member()
@@ -293,7 +296,8 @@ pub(crate) fn invitee(workspace: &Workspace, wanted: &str) -> Result<String, Fai
     pick_match("invited person", wanted, names, fits, |it| (*it).to_owned()).map(str::to_owned)
 }
 
-/// Returns the members that an unknown name may refer to: it is part of their name, or a misspelling.
+/// Returns the members that an unknown name may refer to: it is part of their name, or a
+/// misspelling.
 pub(crate) fn members_like<'a>(workspace: &'a Workspace, wanted: &str) -> Vec<&'a Member> {
     let wanted = wanted.trim().to_lowercase();
     // Number of letters that may be wrong, missing or swapped.
@@ -348,7 +352,8 @@ pub(crate) fn place<'a>(framework: &'a Framework, wanted: &str) -> Result<&'a No
         .or_else(|failure| question(framework, wanted).map_err(|_not_a_question| failure))
 }
 
-/// Resolves the argument of an assignment: every dimension for `all`, else the node that `find_one` finds.
+/// Resolves the argument of an assignment: every dimension for `all`, else the node that `find_one`
+/// finds.
 pub(crate) fn answered_parts(
     framework: &Framework,
     wanted: &str,
@@ -390,8 +395,8 @@ pub(crate) fn node<'a>(framework: &'a Framework, wanted: &str) -> Result<&'a Nod
     })
 }
 
-/// Finds a target for a node: a level of its questions by number, label or id, or a rung by id or name. Labels and
-/// names of all languages are accepted.
+/// Finds a target for a node: a level of its questions by number, label or id, or a rung by id or
+/// name. Labels and names of all languages are accepted.
 pub(crate) fn target_level(
     framework: &Framework,
     node: &Node,
@@ -508,7 +513,8 @@ pub(crate) fn framework(all: Vec<Arc<Framework>>, wanted: &str) -> Result<Arc<Fr
     pick_match("framework", wanted, all, fits, name)
 }
 
-/// Returns the name of a framework that no other framework has: its id with the beginning of its hash.
+/// Returns the name of a framework that no other framework has: its id with the beginning of its
+/// hash.
 pub(crate) fn full_name(framework: &Framework) -> String {
     format!("{}-{}", framework.pack().id, framework.hash().short())
 }

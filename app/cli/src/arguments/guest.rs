@@ -60,7 +60,8 @@ impl ForGuest {
         self.guest.as_deref()
     }
 
-    /// Creates the options for a command that has only `--for`: the route is the default, and the day is today.
+    /// Creates the options for a command that has only `--for`: the route is the default, and the
+    /// day is today.
     pub(crate) fn named(guest: Option<String>) -> Self {
         Self { guest, via: None, on: None }
     }
@@ -78,7 +79,8 @@ impl ForGuest {
         default_route: AnswerRoute,
     ) -> Result<Option<RecordedGuest>, Failure> {
         let Some(wanted) = &self.guest else { return Ok(None) };
-        // An unknown name is probably that of a new guest, so the remedy isn't the usual list of members.
+        // An unknown name is probably that of a new guest, so the remedy isn't the usual list of
+        // members.
         let may_be_meant = |it: &Member| {
             it.name.to_lowercase().contains(&wanted.to_lowercase())
                 || it.id.to_string().starts_with(wanted)

@@ -35,8 +35,9 @@ use crate::{
 
 /// Answer your questions one by one, or a single one
 ///
-/// Without arguments, it asks the questions that you haven't answered yet, and saves each answer right away. Without a terminal it
-/// prints the next one. With only a question, it shows the levels and your answer.
+/// Without arguments, it asks the questions that you haven't answered yet, and saves each answer
+/// right away. Without a terminal it prints the next one. With only a question, it shows the levels
+/// and your answer.
 #[derive(Debug, clap::Args)]
 #[command(group(ArgGroup::new("value").args(["answer", "na", "dont_know", "clear", "confirm", "erase_note"])))]
 #[command(
@@ -57,7 +58,8 @@ pub(crate) struct Args {
     /// Withdraw your answer
     #[arg(long, requires = "question", conflicts_with_all = DETAILS)]
     clear: bool,
-    /// Repeat your answer from the last review; without a question, wherever you haven't answered yet
+    /// Repeat your answer from the last review; without a question, wherever you haven't answered
+    /// yet
     #[arg(long)]
     confirm: bool,
     /// Note that explains the answer
@@ -218,7 +220,8 @@ impl Args {
         }
     }
 
-    /// Adds a link or text to `answer`. A file is checked and returned, to be attached once the answer is saved.
+    /// Adds a link or text to `answer`. A file is checked and returned, to be attached once the
+    /// answer is saved.
     fn add_evidence(
         &self,
         context: &ReviewContext,

@@ -31,8 +31,9 @@ use crate::{
 
 /// Ask people by email, sheet or form, remind them, and tell them the result
 ///
-/// Muster writes drafts, which you send with your email app. More than 20 questions come as an attached Excel
-/// sheet. Members with Muster get a sync file instead. `muster import` reads the replies.
+/// Muster writes drafts, which you send with your email app. More than 20 questions come as an
+/// attached Excel sheet. Members with Muster get a sync file instead. `muster import` reads the
+/// replies.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster ask\n  muster ask --remind\n  muster ask --form microsoft\n  muster ask --link https://forms.example.com/r/7"
@@ -272,8 +273,8 @@ impl Args {
         Ok(())
     }
 
-    /// Selects the recipients from the respondents with unanswered questions: those that the arguments name,
-    /// or else all whose answers are still expected.
+    /// Selects the recipients from the respondents with unanswered questions: those that the
+    /// arguments name, or else all whose answers are still expected.
     fn find_recipients<'a>(
         &self,
         context: &'a ReviewContext,

@@ -29,8 +29,9 @@ use crate::{
 
 /// Rate a question by what you tested or saw yourself
 ///
-/// A check outranks answers and agreed answers, until it is repeated or they fall below it. One that is made between
-/// reviews counts in the next. Without a question, this lists the checks and suggests what to check.
+/// A check outranks answers and agreed answers, until it is repeated or they fall below it. One
+/// that is made between reviews counts in the next. Without a question, this lists the checks and
+/// suggests what to check.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster check T5 2 --tested \"The restore took two days.\"")]
 pub(crate) struct Args {

@@ -44,8 +44,8 @@ const MAX_TOKEN: u64 = 4096;
 
 /// Show or set how Muster syncs, and your defaults
 ///
-/// An owner sets `sync`, and every device follows. A device uses a relay only once its user has agreed. All other
-/// settings stay on this device. An empty value removes a default.
+/// An owner sets `sync`, and every device follows. A device uses a relay only once its user has
+/// agreed. All other settings stay on this device. An empty value removes a default.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster config sync public\n  muster config sync https://relay.example.org --token -\n  muster config logo logo.png"
@@ -65,11 +65,13 @@ pub(crate) struct Args {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Key {
-    /// Direct sync: public (through iroh's public relays), the address of your own relay, lan or off
+    /// Direct sync: public (through iroh's public relays), the address of your own relay, lan or
+    /// off
     Sync,
     /// Your consent to the team's relay: public, its address, or none
     Relay,
-    /// The relay that the team has left, which stays in use for 30 days. An owner ends that early with none
+    /// The relay that the team has left, which stays in use for 30 days. An owner ends that early
+    /// with none
     OldRelay,
     /// Keep syncing after the window closes and from login, for one to three months: on or off
     Background,
@@ -296,7 +298,8 @@ async fn set_sync(
     Ok(())
 }
 
-/// Stores the user's answer about the relay. They name it, because an owner may have changed it since they were asked.
+/// Stores the user's answer about the relay. They name it, because an owner may have changed it
+/// since they were asked.
 async fn set_consent(session: &CliSession, value: &str) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let Some(operator) = synced.sync.switches.relay_operator() else {

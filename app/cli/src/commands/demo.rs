@@ -14,7 +14,8 @@ use crate::{
 
 /// Watch four devices answer offline, sync and arrive at one result
 ///
-/// Afterwards two of them open their windows, so that you can try the same. Nothing leaves this computer.
+/// Afterwards two of them open their windows, so that you can try the same. Nothing leaves this
+/// computer.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster demo --no-window")]
 pub(crate) struct Args {
@@ -87,7 +88,8 @@ fn open_window(window: &dyn Window, data_dir: PathBuf, part: DemoWindow) -> Resu
     // The window has a button that takes the device online.
     let mode = Some(NetworkMode::Off);
     let node = NodeOptions { data_dir, mode, network: true, describe_refusal: english_refusal };
-    // The window needs the main thread. The colleagues' devices run on the runtime's workers meanwhile.
+    // The window needs the main thread. The colleagues' devices run on the runtime's workers
+    // meanwhile.
     tokio::task::block_in_place(|| {
         window.open(node, WindowStart { demo: Some(part), ..WindowStart::default() })
     })

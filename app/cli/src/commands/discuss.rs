@@ -18,8 +18,9 @@ use crate::{
 
 /// List the questions that the group should decide, or all answers to one
 ///
-/// These are questions that nobody knew or answered, disagreements that matter, excluded controls, and checks or
-/// agreements that the answers contradict. `muster agree` records what the group decides.
+/// These are questions that nobody knew or answered, disagreements that matter, excluded controls,
+/// and checks or agreements that the answers contradict. `muster agree` records what the group
+/// decides.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Show everyone's answer to this question, and the agreed ones

@@ -38,7 +38,8 @@ use crate::{
     session::{CliSession, WorkspaceChoice},
 };
 
-/// Size of the file that tests whether the data directory can be written, in bytes: as much as a few answers.
+/// Size of the file that tests whether the data directory can be written, in bytes: as much as a
+/// few answers.
 const TEST_SIZE: usize = 128 * 1024;
 
 /// Remedy if part of a workspace is damaged or missing on this device.
@@ -46,8 +47,9 @@ const SYNC_REMEDY: &str = "Sync with another device: it sends what is missing he
 
 /// Check this installation, and say what to do about each problem
 ///
-/// Besides the organisations' data, it checks the display, file dialogs, fonts, the keychain and the network. The
-/// command changes nothing. It sends nothing either, except to try the relay of an organisation that uses one.
+/// Besides the organisations' data, it checks the display, file dialogs, fonts, the keychain and
+/// the network. The command changes nothing. It sends nothing either, except to try the relay of an
+/// organisation that uses one.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Save a support report: the checks and the diagnostic log, without answers, names or secrets
@@ -98,7 +100,8 @@ pub(crate) async fn run(
     let mut findings =
         vec![good_finding("version", env!("CARGO_PKG_VERSION")), check_writable(&data_dir)];
     let mut node_state = Arc::default();
-    // If the data directory can't be written, that is a finding already, and workspaces can't be opened.
+    // If the data directory can't be written, that is a finding already, and workspaces can't be
+    // opened.
     if findings.iter().all(|it| it.ok) {
         match CliSession::open(globals, NetworkNeed::NoNetwork, WorkspaceChoice::All).await {
             Ok(session) => {
@@ -201,7 +204,8 @@ fn check_writable(data_dir: &Path) -> HealthFinding {
     }
 }
 
-/// Returns a finding with the number of attached files that are on this device; `None` if the workspace has none.
+/// Returns a finding with the number of attached files that are on this device; `None` if the
+/// workspace has none.
 fn check_files(synced: &SyncedWorkspace) -> Option<HealthFinding> {
     let files = &synced.sync.files;
     let here = files.values().filter(|it| it.status == FileStatus::Here).count();
@@ -210,7 +214,8 @@ fn check_files(synced: &SyncedWorkspace) -> Option<HealthFinding> {
     (!files.is_empty()).then(|| good_finding("files", text))
 }
 
-/// Returns findings about the backups, keys and unfinished steps of all workspaces, and about the place of the data folder.
+/// Returns findings about the backups, keys and unfinished steps of all workspaces, and about the
+/// place of the data folder.
 async fn check_safety(session: &CliSession) -> Vec<HealthFinding> {
     let location = DataLocation::of(session.data_dir());
     let node_state = session.node_state();
@@ -253,7 +258,8 @@ async fn check_safety(session: &CliSession) -> Vec<HealthFinding> {
     findings
 }
 
-/// Returns a note if the clock is far from the records. It is no failure, because a long pause looks the same.
+/// Returns a note if the clock is far from the records. It is no failure, because a long pause
+/// looks the same.
 fn check_clock(workspace: &Workspace) -> Option<HealthFinding> {
     let doubt = workspace.clock_doubt(muster_sync::node::clock::now())?;
     let text =

@@ -33,11 +33,12 @@ use crate::{
 
 /// Write your answers, the plan, the record, or changes for others, to a file
 ///
-/// The extension decides. .csv and .xlsx are a sheet of your answers that `muster import` reads again; .json has the same.
-/// .muster-bundle carries encrypted changes to members without a network, and is also a backup. .ics has your dates.
+/// The extension decides. .csv and .xlsx are a sheet of your answers that `muster import` reads
+/// again; .json has the same. .muster-bundle carries encrypted changes to members without a
+/// network, and is also a backup. .ics has your dates.
 ///
-/// .automerge is the review for other programs, not encrypted. Its root map has `result`, `summary`, `findings`, `actions`
-/// and `questions`, each question with the `answers` that count.
+/// .automerge is the review for other programs, not encrypted. Its root map has `result`,
+/// `summary`, `findings`, `actions` and `questions`, each question with the `answers` that count.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster export answers.csv\n  muster export plan.csv --plan\n  muster export ben.muster-bundle --for Ben"
@@ -51,10 +52,12 @@ pub(crate) struct Args {
     /// The record for members, with every answer and name: .xlsx, .csv or .json; - prints JSON
     #[arg(long, conflicts_with_all = ["person", "passphrase"])]
     record: bool,
-    /// The actions, each with its finding, severity, reason and owner's address: .csv, .xlsx or .ics
+    /// The actions, each with its finding, severity, reason and owner's address: .csv, .xlsx or
+    /// .ics
     #[arg(long, conflicts_with_all = ["person", "passphrase", "record"])]
     plan: bool,
-    /// Encrypt a sync file with a passphrase from standard input, instead of for the members' devices
+    /// Encrypt a sync file with a passphrase from standard input, instead of for the members'
+    /// devices
     #[arg(long, value_name = "-", value_parser = files::parse_stdin_mark)]
     passphrase: Option<String>,
     #[command(flatten)]

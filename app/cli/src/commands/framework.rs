@@ -23,7 +23,8 @@ pub(crate) enum Command {
 }
 
 impl Command {
-    /// Returns whether the command names a built-in framework, for which no organisation has to be opened.
+    /// Returns whether the command names a built-in framework, for which no organisation has to be
+    /// opened.
     pub(crate) fn names_shipped(&self) -> bool {
         let name = match self {
             Self::Show(args) => args.framework.as_deref(),

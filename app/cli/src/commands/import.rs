@@ -24,16 +24,18 @@ use crate::{
 
 /// Import answers, replies, actions, or any file that Muster wrote
 ///
-/// Your own sheet (CSV or XLSX) needs the columns question and level. It may have na (with the reason), `dont_know`,
-/// note, basis, date, evidence and text. With a mistake, none of it is imported. An empty cell clears a note, basis or
-/// evidence, but never an answer. Other tables, such as a form's export or a plan, are shown with a proposed mapping.
+/// Your own sheet (CSV or XLSX) needs the columns question and level. It may have na (with the
+/// reason), `dont_know`, note, basis, date, evidence and text. With a mistake, none of it is
+/// imported. An empty cell clears a note, basis or evidence, but never an answer. Other tables,
+/// such as a form's export or a plan, are shown with a proposed mapping.
 ///
-/// A guest's email or sheet counts if it has the code of their request; otherwise name them with --for. Clear answers are
-/// recorded. Unclear lines wait, and `muster status` lists them. Answers go to the unfinished review. Those that are
-/// older than the review, or than the recorded ones, are only listed.
+/// A guest's email or sheet counts if it has the code of their request; otherwise name them with
+/// --for. Clear answers are recorded. Unclear lines wait, and `muster status` lists them. Answers
+/// go to the unfinished review. Those that are older than the review, or than the recorded ones,
+/// are only listed.
 ///
-/// A sync file is merged, an invitation is accepted, a request to join is answered, and a backup is restored, also from inside an email. Importing a
-/// file twice changes nothing.
+/// A sync file is merged, an invitation is accepted, a request to join is answered, and a backup is
+/// restored, also from inside an email. Importing a file twice changes nothing.
 #[derive(Debug, Clone, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster import answers.csv\n  muster import replies/\n  muster import ben.muster-bundle"
@@ -48,10 +50,12 @@ pub(crate) struct Args {
     /// Take only this person's answers from a table of several
     #[arg(long, value_name = "NAME")]
     respondent: Option<String>,
-    /// Keep last time's answers to the questions that a form leaves out; for an email or sheet, add --for
+    /// Keep last time's answers to the questions that a form leaves out; for an email or sheet, add
+    /// --for
     #[arg(long)]
     keep_rest: bool,
-    /// Also take answers that may be outdated or weren't asked for, and those of another review or person
+    /// Also take answers that may be outdated or weren't asked for, and those of another review or
+    /// person
     #[arg(long)]
     yes: bool,
     #[command(flatten)]
@@ -82,8 +86,8 @@ impl Args {
 
     /// Returns the arguments of the command that opens the file of `part`, if that is another one.
     ///
-    /// Anyone can put a file into a mailbox. So only one that the user has picked, itself or as its email, joins or restores
-    /// an organisation, or is covered by `--yes`.
+    /// Anyone can put a file into a mailbox. So only one that the user has picked, itself or as its
+    /// email, joins or restores an organisation, or is covered by `--yes`.
     pub(crate) fn redirection(
         &self,
         part: &Self,

@@ -27,8 +27,8 @@ use crate::{
 
 /// Set up an organisation with its first review
 ///
-/// The review is named after the half-year, unless --review gives a title. You answer all questions until you invite
-/// others.
+/// The review is named after the half-year, unless --review gives a title. You answer all questions
+/// until you invite others.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster init \"Harbour Logistics\" --me Ana --short")]
 pub(crate) struct Args {

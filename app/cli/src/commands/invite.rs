@@ -19,11 +19,12 @@ use crate::{
 
 /// Invite a person, for the first time or again
 ///
-/// Send the file to that person only. They can answer right away, whether or not you are online. Members can see all results.
-/// The invitation ends when you withdraw it, remove the person or finish the review.
+/// Send the file to that person only. They can answer right away, whether or not you are online.
+/// Members can see all results. The invitation ends when you withdraw it, remove the person or
+/// finish the review.
 ///
-/// A member or former member of that name gets a new device and keeps their answers, as does a guest who has answers or
-/// actions. You compare six words before you accept it.
+/// A member or former member of that name gets a new device and keeps their answers, as does a
+/// guest who has answers or actions. You compare six words before you accept it.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster invite \"Ben, Head of IT\"\n  muster invite Cleo --area hr\n  muster invite me"
@@ -42,8 +43,8 @@ pub(crate) struct Args {
     /// Withdraw their unused invitations instead
     #[arg(long, conflicts_with_all = ["role", "area", "dimensions", "out"])]
     withdraw: bool,
-    /// Agree to sync through a public relay, unless the organisation has chosen how to connect. Take the area Other
-    /// if the job title suggests none
+    /// Agree to sync through a public relay, unless the organisation has chosen how to connect.
+    /// Take the area Other if the job title suggests none
     #[arg(long)]
     yes: bool,
 }

@@ -36,8 +36,9 @@ use crate::{
 
 /// Open an invitation
 ///
-/// You can answer right away, even if no one else is online. Later commands keep trying to reach the team, directly and
-/// through its shared folder. A file always works: `muster export answers.muster-request`.
+/// You can answer right away, even if no one else is online. Later commands keep trying to reach
+/// the team, directly and through its shared folder. A file always works:
+/// `muster export answers.muster-request`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster join ben.muster-ticket")]
 pub(crate) struct Args {
@@ -140,8 +141,8 @@ fn ask_who(heading: &TicketHeading, out: &mut CliOutput) -> Result<Option<String
     }
 }
 
-/// Explains how to join as a new device if `failure` says that this device was removed or is a member already. Returns
-/// other errors unchanged.
+/// Explains how to join as a new device if `failure` says that this device was removed or is a
+/// member already. Returns other errors unchanged.
 fn explain_rejoining(session: &CliSession, workspace: WorkspaceId, failure: Failure) -> Failure {
     let Failure::Command(CommandError::Refused(
         why @ (Refusal::DeviceWasRemoved | Refusal::MemberAlready),

@@ -16,11 +16,11 @@ use crate::{
 
 /// Save the board summary, the full report, slides, or a package for an auditor
 ///
-/// The rating is the review's, and the plan is today's. No file says who answered what. Until the review is signed, it is
-/// marked as a draft. Readers can check a PDF file with `muster verify`.
+/// The rating is the review's, and the plan is today's. No file says who answered what. Until the
+/// review is signed, it is marked as a draft. Readers can check a PDF file with `muster verify`.
 ///
-/// A .zip file has the full report without its participants, a table of ratings and checks, and the attachments, named by
-/// question. Their content is unchanged, and may name people.
+/// A .zip file has the full report without its participants, a table of ratings and checks, and the
+/// attachments, named by question. Their content is unchanged, and may name people.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster report board.pdf\n  muster report review.docx --full\n  muster report meeting.pptx\n  muster report audit.zip --dry-run"

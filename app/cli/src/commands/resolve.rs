@@ -24,8 +24,9 @@ const OWNERS: &str = "owners";
 
 /// List and resolve pending decisions
 ///
-/// These are people who ask to join, late answers and work, devices to approve, values that two devices wrote at once, and owners
-/// who removed each other. The exit code of the list is 3 if anything needs your decision.
+/// These are people who ask to join, late answers and work, devices to approve, values that two
+/// devices wrote at once, and owners who removed each other. The exit code of the list is 3 if
+/// anything needs your decision.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster resolve\n  muster resolve Ben\n  muster resolve Ben --decline"
@@ -49,7 +50,8 @@ enum Entry<'a> {
 }
 
 impl Entry<'_> {
-    /// Returns a name, and a key that tells namesakes apart. Neither changes when other entries come or go.
+    /// Returns a name, and a key that tells namesakes apart. Neither changes when other entries
+    /// come or go.
     fn name_and_key(&self, workspace: &Workspace) -> (String, String) {
         match self {
             Self::Waiting(item) => (
@@ -101,7 +103,8 @@ pub(super) async fn run(
     if wanted == OWNERS {
         return choose_side(&args, workspace, session, out).await;
     }
-    // A person can be late in a review and in the correction of another. Their name then means the review in hand.
+    // A person can be late in a review and in the correction of another. Their name then means the
+    // review in hand.
     let in_hand = session.context().ok().map(|it| it.review.id);
     let is_late_elsewhere = |item: &&WaitingItem| {
         let WaitingSubject::LateAnswers { review, member } = item.subject else { return false };

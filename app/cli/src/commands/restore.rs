@@ -31,17 +31,19 @@ const MAX_CODE_FILE: u64 = 4 << 10;
 
 /// Use the recovery code: restore a backup, or become an owner
 ///
-/// Any complete copy will do: your backup folder, the team's shared folder, a sync file with all changes, a copy of a data
-/// folder, or a colleague's device while Muster runs there. This device becomes an owner's, and keeps using a backup
-/// or shared folder.
+/// Any complete copy will do: your backup folder, the team's shared folder, a sync file with all
+/// changes, a copy of a data folder, or a colleague's device while Muster runs there. This device
+/// becomes an owner's, and keeps using a backup or shared folder.
 ///
-/// Without a path, it makes you an owner of the organisation on this device, even if the keychain has lost its key.
+/// Without a path, it makes you an owner of the organisation on this device, even if the keychain
+/// has lost its key.
 ///
-/// Muster asks for the code, and for the passphrase of a sync file that has one. It reads them from standard input, a line
-/// each, so that they don't stay in your shell history.
+/// Muster asks for the code, and for the passphrase of a sync file that has one. It reads them from
+/// standard input, a line each, so that they don't stay in your shell history.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
-    /// Backup or shared folder, sync file, copy of a data folder, or the address that `muster serve` prints on a colleague's device
+    /// Backup or shared folder, sync file, copy of a data folder, or the address that
+    /// `muster serve` prints on a colleague's device
     #[arg(value_name = "PATH|ADDRESS")]
     source: Option<String>,
     /// File with the recovery code [default: ask for it]
@@ -122,7 +124,8 @@ pub(super) async fn run(
             out.note("Your name:")?;
             Some(files::read_stdin_line()?)
         }
-        // An empty name matches no owner, so a successor doesn't become their predecessor by default.
+        // An empty name matches no owner, so a successor doesn't become their predecessor by
+        // default.
         None if args.source.is_some() => Some(String::new()),
         given => given,
     };
@@ -195,7 +198,8 @@ fn read_code(file: Option<&Path>, out: &mut CliOutput) -> Result<RecoverySecret,
     })
 }
 
-/// Returns the folder of the only workspace that the keychain doesn't open, or else the chosen workspace.
+/// Returns the folder of the only workspace that the keychain doesn't open, or else the chosen
+/// workspace.
 fn find_on_this_device(
     session: &CliSession,
     out: &mut CliOutput,

@@ -55,7 +55,8 @@ struct Output<'a> {
     /// Devices with equal fingerprints have the same result.
     fingerprint: &'a str,
     inputs_hash: &'a str,
-    /// Whether this device can't read some answers, so that its result may differ from that of others.
+    /// Whether this device can't read some answers, so that its result may differ from that of
+    /// others.
     sealed: bool,
     /// Alarms, corrections and other irregularities.
     remarks: Vec<String>,

@@ -18,11 +18,13 @@ use crate::{
 
 /// Send your answers as they are now
 ///
-/// In a review with hidden answers, a respondent's answers stay on this device until then. So do later changes: send again.
-/// The notes that you replace are hidden at once, and erased once collecting has ended and this device has synced. Answers sent
-/// after collecting has ended count only if a facilitator accepts them.
+/// In a review with hidden answers, a respondent's answers stay on this device until then. So do
+/// later changes: send again. The notes that you replace are hidden at once, and erased once
+/// collecting has ended and this device has synced. Answers sent after collecting has ended count
+/// only if a facilitator accepts them.
 ///
-/// You are done once a facilitator has your answers. This command and `muster status` say where they are.
+/// You are done once a facilitator has your answers. This command and `muster status` say where
+/// they are.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Send even if two of your devices have different answers
@@ -76,7 +78,8 @@ pub(super) async fn run(
     out.json(json!({ "review": context.review.id, "answered": answered, "assigned": assigned, "unassigned": unassigned, "delivery": delivery }))
 }
 
-/// Prints whether a submission is late, and whether earlier answers are sealed. `before` is the context before it.
+/// Prints whether a submission is late, and whether earlier answers are sealed. `before` is the
+/// context before it.
 fn note_submission_state(
     session: &CliSession,
     before: &ReviewContext,
@@ -97,7 +100,8 @@ fn note_submission_state(
     before.sealed_note().map_or(Ok(()), |it| out.note(it))
 }
 
-/// Sends the user's submission by folder and network, and prints where it is then. Returns the same as JSON.
+/// Sends the user's submission by folder and network, and prints where it is then. Returns the same
+/// as JSON.
 async fn send_submission(
     session: &CliSession,
     context: &ReviewContext,
@@ -113,8 +117,8 @@ async fn send_submission(
     Ok(delivery::to_json(&synced, review))
 }
 
-/// Returns the number of answered and of assigned questions, without open ones. For a member without an assignment, it
-/// returns the number of all their answers, and 0.
+/// Returns the number of answered and of assigned questions, without open ones. For a member
+/// without an assignment, it returns the number of all their answers, and 0.
 fn answer_progress(context: &ReviewContext, lane: &LaneView) -> (usize, usize) {
     match context.review.progress_of(&context.framework, lane.member) {
         Progress { total: 0, .. } => {

@@ -34,8 +34,9 @@ const SWITCH_ON: &str =
 
 /// Stay online and sync with every member, until interrupted
 ///
-/// It prints its address, then a line for each event. All other commands work alongside it. Stop it with Ctrl-C or SIGTERM:
-/// nothing is lost. It serves all organisations that sync, or the one named with --org. It pauses while the window is open.
+/// It prints its address, then a line for each event. All other commands work alongside it. Stop it
+/// with Ctrl-C or SIGTERM: nothing is lost. It serves all organisations that sync, or the one named
+/// with --org. It pauses while the window is open.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Run as the login entry does: silently, and only while `muster config background` is on
@@ -65,7 +66,8 @@ pub(crate) async fn run(
     window: &dyn Window,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    // Signals are handled before the first line is printed, because a script may send one as soon as it reads that.
+    // Signals are handled before the first line is printed, because a script may send one as soon
+    // as it reads that.
     let end = end_signal()?;
     if args.background {
         return background::run(globals, window, end).await;
@@ -74,7 +76,8 @@ pub(crate) async fn run(
     out.note("Stopped; everything is saved")
 }
 
-/// Runs `work` with the data folder whenever no window or command has its turn, until `end` completes.
+/// Runs `work` with the data folder whenever no window or command has its turn, until `end`
+/// completes.
 async fn take_turns(
     globals: &GlobalOptions,
     end: impl Future<Output = ()>,
@@ -189,7 +192,8 @@ async fn wait_for_network(
     Ok(session.node_state().workspaces.get(&workspace).cloned().ok_or(CommandError::NoWorkspace)?)
 }
 
-/// Returns a future that completes when the program is asked to end, so that it can close its connections.
+/// Returns a future that completes when the program is asked to end, so that it can close its
+/// connections.
 fn end_signal() -> Result<impl Future<Output = ()>, Failure> {
     let (sender, receiver) = tokio::sync::oneshot::channel();
     signals::on_end(move || {
@@ -205,7 +209,8 @@ fn end_signal() -> Result<impl Future<Output = ()>, Failure> {
     })
 }
 
-/// Returns the workspaces to serve: the chosen one, else all that have their network on or a shared folder.
+/// Returns the workspaces to serve: the chosen one, else all that have their network on or a shared
+/// folder.
 fn served_workspaces(session: &CliSession) -> Result<Vec<WorkspaceId>, Failure> {
     let node_state = session.node_state();
     if node_state.workspaces.len() <= 1 || session.workspace_name().is_some() {
@@ -227,7 +232,8 @@ fn served_workspaces(session: &CliSession) -> Result<Vec<WorkspaceId>, Failure> 
     Ok(online)
 }
 
-/// Waits until none of the `served` workspaces can be served any more. Any process can switch them off.
+/// Waits until none of the `served` workspaces can be served any more. Any process can switch them
+/// off.
 async fn wait_until_none(session: &CliSession, served: &[WorkspaceId]) {
     let is_off = |node_state: &Arc<NodeState>, id: &WorkspaceId| {
         node_state.workspaces.get(id).is_none_or(|it| !it.sync.can_be_served())

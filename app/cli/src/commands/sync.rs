@@ -39,7 +39,8 @@ use crate::{
 
 /// Sync with the folders and all reachable devices now
 ///
-/// Other commands sync briefly on their own. This one waits longer, and fails if it reaches no device or folder.
+/// Other commands sync briefly on their own. This one waits longer, and fails if it reaches no
+/// device or folder.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Maximum time to wait for others, like 30s or 5m
@@ -136,8 +137,8 @@ async fn sync_by_network(
     let summary = session.node().sync_until_idle(workspace, timeout_ms).await?;
     let synced = finish_sync(session, &summary, out).await?;
     if let Some(rejection) = find_rejection(&synced, &dialled_endpoints) {
-        // A peer may reject this device only because it hasn't received its admission yet. That is no error if the
-        // user didn't dial that peer and another peer has all changes.
+        // A peer may reject this device only because it hasn't received its admission yet. That is
+        // no error if the user didn't dial that peer and another peer has all changes.
         let is_up_to_date = |device: &DeviceId| {
             let peer = synced.sync.peers.get(device);
             peer.is_some_and(|it| it.has_everything && it.last_disconnect.is_none())
@@ -185,8 +186,8 @@ async fn go_online(session: &CliSession, synced: &SyncedWorkspace) -> Result<(),
         .await?)
 }
 
-/// Exchanges with the folders, which also get what the network brought. Prints all that was exchanged, and returns the
-/// new state.
+/// Exchanges with the folders, which also get what the network brought. Prints all that was
+/// exchanged, and returns the new state.
 async fn finish_sync(
     session: &CliSession,
     summary: &SyncSummary,

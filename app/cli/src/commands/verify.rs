@@ -19,11 +19,13 @@ use crate::{
 
 /// Check that a report is genuine; or check all data of the organisation
 ///
-/// With FILE and --from, the command checks that the issuer's device saved exactly this file. It needs no other data. Get the
-/// code from the person who saved the report, by phone or in person: a forger would send their own code with the file.
+/// With FILE and --from, the command checks that the issuer's device saved exactly this file. It
+/// needs no other data. Get the code from the person who saved the report, by phone or in person: a
+/// forger would send their own code with the file.
 ///
-/// Without FILE, it reads the whole log again, checks every signature and recalculates every result. It lists any figure
-/// that differs from the signed one, and needs no network. If a review's tier differs, it exits with 3.
+/// Without FILE, it reads the whole log again, checks every signature and recalculates every
+/// result. It lists any figure that differs from the signed one, and needs no network. If a
+/// review's tier differs, it exits with 3.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// A report in PDF or JSON, as Muster saved it
@@ -158,15 +160,16 @@ fn list_differences(workspace: &Workspace) -> Vec<String> {
     lines
 }
 
-/// Returns the titles of the reviews whose current version has another tier than this version of Muster calculates.
+/// Returns the titles of the reviews whose current version has another tier than this version of
+/// Muster calculates.
 fn reviews_with_other_tier(workspace: &Workspace) -> Vec<&str> {
     let mut reviews: Vec<_> = workspace.reviews.values().filter(|it| it.has_other_tier()).collect();
     reviews.sort_by_key(|it| it.ordinal);
     reviews.into_iter().map(|it| it.title.as_str()).collect()
 }
 
-/// Returns a warning for each lane whose entry in a reveal was tampered with. Only a modified program can write such an
-/// entry.
+/// Returns a warning for each lane whose entry in a reveal was tampered with. Only a modified
+/// program can write such an entry.
 fn tampering_alarms(workspace: &Workspace) -> Vec<String> {
     let mut out = Vec::new();
     for review in workspace.reviews.values() {

@@ -42,7 +42,8 @@ fn export_command(workspace: &Workspace, recipient: Option<MemberId>, stem: &str
     format!("`muster {}` writes the file.", export_arguments(workspace, recipient, stem))
 }
 
-/// Returns the command, without `muster`, that writes the changes for `recipient` to a file named after `stem`.
+/// Returns the command, without `muster`, that writes the changes for `recipient` to a file named
+/// after `stem`.
 pub(crate) fn export_arguments(
     workspace: &Workspace,
     recipient: Option<MemberId>,
@@ -60,8 +61,8 @@ pub(crate) fn export_arguments(
     format!("export {file_name}{option}")
 }
 
-/// Describes where the user's submission in `review` is, or else who needs a file with the result. Names the commands
-/// that take it further.
+/// Describes where the user's submission in `review` is, or else who needs a file with the result.
+/// Names the commands that take it further.
 pub(crate) fn describe(
     synced: &SyncedWorkspace,
     review: &Review,
@@ -112,7 +113,8 @@ fn describe_submission(
     Some(text)
 }
 
-/// Names the members who have to update, those from whom nothing has come for days, and those whose files can't be read.
+/// Names the members who have to update, those from whom nothing has come for days, and those whose
+/// files can't be read.
 pub(crate) fn describe_silence(synced: &SyncedWorkspace, review: &Review) -> Vec<String> {
     let silence = silence_now(synced);
     // The state of undelivered answers names the update already.
@@ -136,8 +138,8 @@ pub(crate) fn silence_now(synced: &SyncedWorkspace) -> Silence<'_> {
     Silence { workspace: &synced.workspace, sync: &synced.sync, now: clock::now() }
 }
 
-/// Describes the submissions that have moved on since `before`, or were renewed and have to travel again, and the
-/// results that have to travel now.
+/// Describes the submissions that have moved on since `before`, or were renewed and have to travel
+/// again, and the results that have to travel now.
 pub(crate) fn describe_changes(
     before: &NodeState,
     after: &NodeState,
@@ -181,7 +183,8 @@ fn progress<'a>(workspace: &'a Workspace, review: &Review) -> impl PartialEq + u
     (ResultPart::of(workspace, review), review.state, signed)
 }
 
-/// Returns `saved`, `sent` or `delivered` with the facilitator; `None` if no submission in `review` has to travel.
+/// Returns `saved`, `sent` or `delivered` with the facilitator; `None` if no submission in `review`
+/// has to travel.
 pub(crate) fn to_json(synced: &SyncedWorkspace, review: &Review) -> Option<AnswerDelivery> {
     let delivery = synced.sync.deliveries.get(&review.id)?;
     let state = match delivery.stage {

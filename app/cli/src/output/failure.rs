@@ -26,7 +26,8 @@ pub(crate) enum Failure {
     Usage(Advice),
     /// The user has to decide first.
     Decision(Advice),
-    /// A change is stored, but a step that follows it has failed. The step is printed when the session ends.
+    /// A change is stored, but a step that follows it has failed. The step is printed when the
+    /// session ends.
     Unfinished,
     /// The reader of standard output has closed it.
     OutputClosed,
@@ -58,14 +59,15 @@ impl Failure {
         Self::Decision(Advice::new(headline, remedy))
     }
 
-    /// Creates an error for a file that can't be used. `verb` is a participle: it can't be “read”, “written” or
-    /// “deleted”.
+    /// Creates an error for a file that can't be used. `verb` is a participle: it can't be “read”,
+    /// “written” or “deleted”.
     pub(crate) fn file(verb: &str, path: &Path, err: &io::Error) -> Self {
         let headline = format!("{} can't be {verb}: {}", path.display(), io_message(err));
         Self::failed(headline, advice::on_io(err))
     }
 
-    /// Returns the exit code: 0 done, 1 failed, 2 invalid arguments, 3 a decision is needed, 4 unfinished.
+    /// Returns the exit code: 0 done, 1 failed, 2 invalid arguments, 3 a decision is needed, 4
+    /// unfinished.
     pub(crate) fn exit_code(&self) -> u8 {
         match self {
             // A reader such as `head` closed the pipe on purpose, which is no error.

@@ -10,14 +10,15 @@ use muster_sync::node::state::SyncedWorkspace;
 
 use crate::output::{delivery, failure::Failure};
 
-/// Names the joined workspace and the role in it. Adds a note if the review that the invitation was for no longer takes
-/// answers.
+/// Names the joined workspace and the role in it. Adds a note if the review that the invitation was
+/// for no longer takes answers.
 pub(crate) fn describe_joined(workspace: &Workspace) -> String {
     let outcome = join::joined(workspace);
     format!("{}\n{}", outcome.headline, outcome.paragraph()).trim_end().to_owned()
 }
 
-/// Says where the request to join is, and what takes it further; `None` once this device is admitted.
+/// Says where the request to join is, and what takes it further; `None` once this device is
+/// admitted.
 pub(crate) fn explain_joining(synced: &SyncedWorkspace) -> Option<Advice> {
     let note = describe_joining(synced)?;
     let command = delivery::file_command(&synced.workspace, &note, "request");

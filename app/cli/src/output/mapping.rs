@@ -1,4 +1,5 @@
-//! Prints a table that is being imported. Each column gets a line, so that a wide table fits the terminal.
+//! Prints a table that is being imported. Each column gets a line, so that a wide table fits the
+//! terminal.
 
 use muster_core::import::mapping::{
     CellReading, MappedCell, MappingView, Selector, SelectorState, one_line,

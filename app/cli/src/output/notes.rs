@@ -21,7 +21,8 @@ use muster_system::local_time;
 use super::failure::Failure;
 use crate::output::CliOutput;
 
-/// Names the people with answers that count although nothing is assigned to them; `None` if there are none.
+/// Names the people with answers that count although nothing is assigned to them; `None` if there
+/// are none.
 pub(crate) fn unassigned(workspace: &Workspace, review: &Review) -> Option<String> {
     let describe = |it: &AnswerCount| {
         let answers = labels::count(it.answers.unwrap_or_default(), "answer", "answers");
@@ -31,7 +32,8 @@ pub(crate) fn unassigned(workspace: &Workspace, review: &Review) -> Option<Strin
     (!names.is_empty()).then(|| format!("Not assigned, but counted: {}", names.join(", ")))
 }
 
-/// Returns a warning for each title that several open reviews of one site have. That happens if two members open one concurrently.
+/// Returns a warning for each title that several open reviews of one site have. That happens if two
+/// members open one concurrently.
 pub(crate) fn same_titles(workspace: &Workspace) -> Vec<String> {
     let mut ids: BTreeMap<_, Vec<String>> = BTreeMap::new();
     for review in workspace.reviews.values().filter(|it| it.state != ReviewState::Closed) {

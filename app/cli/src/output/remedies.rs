@@ -1,4 +1,5 @@
-//! Remedies that name a command. The sentence about a refusal or a caution is the same as in the window.
+//! Remedies that name a command. The sentence about a refusal or a caution is the same as in the
+//! window.
 
 use muster_core::text::i18n::tr;
 use muster_model::{

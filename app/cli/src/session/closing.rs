@@ -1,4 +1,5 @@
-//! The end of a session, at which the node writes to its folders: after success, after an error and after Ctrl-C.
+//! The end of a session, at which the node writes to its folders: after success, after an error and
+//! after Ctrl-C.
 
 use std::sync::{Arc, atomic::Ordering};
 
@@ -9,12 +10,13 @@ use super::CliSession;
 use crate::output::{CliOutput, OutputFormat, failure::Failure, folder};
 
 impl CliSession {
-    /// Closes the session. Returns when everything is on disk and in the folders, and connections are closed. The
-    /// result has a warning for each folder that failed.
+    /// Closes the session. Returns when everything is on disk and in the folders, and connections
+    /// are closed. The result has a warning for each folder that failed.
     pub(crate) async fn close(self) -> Vec<String> {
         let warnings = stop_node(&self.node).await;
         if self.is_interrupted.load(Ordering::SeqCst) {
-            // The command may have failed only because the signal stopped its node. The signal ends the program.
+            // The command may have failed only because the signal stopped its node. The signal ends
+            // the program.
             std::future::pending::<()>().await;
         }
         if self.has_reported_folders.into_inner() { Vec::new() } else { warnings }
@@ -25,7 +27,8 @@ impl CliSession {
         self.has_reported_folders.store(true, Ordering::SeqCst);
     }
 
-    /// Lets a signal write to the folders before it ends the program, even while the command waits for input.
+    /// Lets a signal write to the folders before it ends the program, even while the command waits
+    /// for input.
     pub(crate) fn close_on_signal(&self) -> Result<(), Failure> {
         if self.node_state().workspaces.values().all(|it| it.sync.folders.is_empty()) {
             return Ok(());

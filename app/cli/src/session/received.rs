@@ -44,10 +44,11 @@ impl CliSession {
             == (Some(true), Some(false))
     }
 
-    /// Returns warnings about the effects of the changes that were received since the state `before`.
+    /// Returns warnings about the effects of the changes that were received since the state
+    /// `before`.
     ///
-    /// They cover the user's own changes that now count as late, results and admissions that concurrent changes
-    /// invalidated, and open reviews that now share a title.
+    /// They cover the user's own changes that now count as late, results and admissions that
+    /// concurrent changes invalidated, and open reviews that now share a title.
     pub(crate) fn new_late_changes(&self, before: &NodeState) -> Vec<String> {
         let node_state = self.node_state();
         let both = node_state

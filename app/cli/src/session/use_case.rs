@@ -25,8 +25,8 @@ impl From<UserConsent> for Accepted {
 }
 
 impl Accepted {
-    /// Asks for one decision about all `doubts` that aren't covered. `otherwise` continues the sentence that names the
-    /// option.
+    /// Asks for one decision about all `doubts` that aren't covered. `otherwise` continues the
+    /// sentence that names the option.
     pub(crate) fn check(self, doubts: &[Doubt], otherwise: &str) -> Result<(), Failure> {
         let is_open = |it: &&Doubt| match it.kind {
             DoubtKind::Guess => self.doubts == UserConsent::Missing,
@@ -50,7 +50,8 @@ fn describe_doubt(doubt: &Doubt) -> String {
 }
 
 impl CliSession {
-    /// Carries out `case`. Doubts and cautions that `accepted` covers are printed as notes; others ask for a decision.
+    /// Carries out `case`. Doubts and cautions that `accepted` covers are printed as notes; others
+    /// ask for a decision.
     pub(crate) async fn run<C: UseCase>(
         &self,
         case: &C,
@@ -59,7 +60,8 @@ impl CliSession {
         Ok(self.run_with_code(case, accepted.into()).await?.0)
     }
 
-    /// Like [`Self::run`], for a use case that may replace the recovery code. Also returns the new code.
+    /// Like [`Self::run`], for a use case that may replace the recovery code. Also returns the new
+    /// code.
     pub(crate) async fn run_with_code<C: UseCase>(
         &self,
         case: &C,

@@ -24,8 +24,8 @@ use crate::{
     session::ReviewContext,
 };
 
-/// Prints the promise about readers until the respondent has given a first answer. It follows `MUSTER_LANGUAGE`, so that
-/// an interviewer can read it out.
+/// Prints the promise about readers until the respondent has given a first answer. It follows
+/// `MUSTER_LANGUAGE`, so that an interviewer can read it out.
 pub(crate) fn note_promise(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
     let has_begun = own_answers(context).is_some_and(|it| !it.is_empty());
     if has_begun || out.is_json() || context.require_answering().is_err() {
@@ -39,7 +39,8 @@ pub(crate) fn note_promise(context: &ReviewContext, out: &mut CliOutput) -> Resu
     promise.map_or(Ok(()), |it| out.note(it))
 }
 
-/// Returns a sentence that names the basis of the `old` answer, if it doesn't carry over to the `new` one.
+/// Returns a sentence that names the basis of the `old` answer, if it doesn't carry over to the
+/// `new` one.
 pub(crate) fn former_basis(old: &Answer, new: &Answer) -> Option<String> {
     let basis = match old.basis {
         AnswerBasis::Documented => "documented".to_owned(),

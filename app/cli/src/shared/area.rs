@@ -1,4 +1,5 @@
-//! The area of a new person: as an argument, or asked for when neither a job title nor an option gives it.
+//! The area of a new person: as an argument, or asked for when neither a job title nor an option
+//! gives it.
 
 use clap::ValueEnum;
 use muster_core::{people::assignment, text::labels};
@@ -75,7 +76,8 @@ pub(crate) struct ShareChoices {
 }
 
 impl ShareChoices {
-    /// Returns the choices of the latest open review with assignments. Without one, no person needs an area.
+    /// Returns the choices of the latest open review with assignments. Without one, no person needs
+    /// an area.
     pub(crate) fn new(workspace: &Workspace) -> Option<Self> {
         let (review, framework) = workspace.reviews_to_share().into_iter().next()?;
         let review = workspace.as_team_review(workspace.reviews.get(&review.id)?);
@@ -101,7 +103,8 @@ impl ShareChoices {
         Err(Failure::usage(headline, self.describe_options()))
     }
 
-    /// Fills in the open shares of `people`: with Other if the user consents, or else with their answer on the terminal.
+    /// Fills in the open shares of `people`: with Other if the user consents, or else with their
+    /// answer on the terminal.
     pub(crate) fn complete<'a>(
         &self,
         workspace: &Workspace,

@@ -31,7 +31,8 @@ pub(crate) fn read_bundle(path: &Path) -> Result<Vec<u8>, Failure> {
     })
 }
 
-/// Imports a bundle, or only reads it, and prints what it brings: new workspaces, events and numbers of changes.
+/// Imports a bundle, or only reads it, and prints what it brings: new workspaces, events and
+/// numbers of changes.
 pub(crate) async fn import_bundle(
     session: &CliSession,
     file: &Path,
@@ -70,8 +71,8 @@ pub(crate) async fn import_bundle(
         BundleImportMode::DryRun => "would bring",
         BundleImportMode::Apply => "brought",
     };
-    // Events such as a removal bring keys that are sealed for the other members. This device can't read those by
-    // design, so they aren't reported as unreadable.
+    // Events such as a removal bring keys that are sealed for the other members. This device can't
+    // read those by design, so they aren't reported as unreadable.
     let unreadable = if events.is_empty() { summary.unread } else { 0 };
     out.line(format!("{prefix} file {verb} {}", describe_import(&summary, unreadable)))?;
     events.iter().try_for_each(|it| out.line(format!("  {it}")))?;
@@ -91,8 +92,8 @@ pub(crate) async fn import_bundle(
     out.json(json!({ "dry_run": dry_run, "summary": summary, "refused": refused }))
 }
 
-/// Summarises an import in one line. Answers and decisions come first. `unreadable` is the number of changes that this
-/// device can't decrypt.
+/// Summarises an import in one line. Answers and decisions come first. `unreadable` is the number
+/// of changes that this device can't decrypt.
 fn describe_import(summary: &BundleSummary, unreadable: usize) -> String {
     if summary.new == 0 && summary.new_files == 0 {
         return "nothing new".to_owned();

@@ -1,4 +1,5 @@
-//! Finds and reads frameworks. A *pack* is one in Muster's own format (YAML or JSON), a *sheet* one as CSV or XLSX.
+//! Finds and reads frameworks. A *pack* is one in Muster's own format (YAML or JSON), a *sheet* one
+//! as CSV or XLSX.
 
 use std::{path::Path, sync::Arc};
 
@@ -33,8 +34,8 @@ pub(crate) fn known_frameworks(session: &CliSession) -> Vec<Arc<Framework>> {
     all
 }
 
-/// Returns the frameworks, imported or in use, whose id or full name is `wanted`, or whose hash begins with it. Files
-/// of other frameworks aren't read.
+/// Returns the frameworks, imported or in use, whose id or full name is `wanted`, or whose hash
+/// begins with it. Files of other frameworks aren't read.
 pub(crate) fn find_exact(session: &CliSession, wanted: &str) -> Vec<Arc<Framework>> {
     let mut all: Vec<Arc<Framework>> = Vec::new();
     let imported = library::read_named(&session.library_folders(), wanted).frameworks;
@@ -63,7 +64,8 @@ pub(crate) fn find_framework(
 ) -> Result<Arc<Framework>, Failure> {
     let path = Path::new(wanted);
     if !path.is_file() {
-        // A bare id means the shipped framework. Another framework with the same id has to be named with its hash.
+        // A bare id means the shipped framework. Another framework with the same id has to be named
+        // with its hash.
         if let Some(shipped) = framework::shipped_framework(wanted) {
             return Ok(shipped);
         }
@@ -102,7 +104,8 @@ pub(crate) fn print_problems(problems: &[String], out: &mut CliOutput) -> Result
     out.json(json!({ "ok": false, "problems": problems }))
 }
 
-/// Returns the error that ends a refused import. A single problem becomes its headline; several are printed first.
+/// Returns the error that ends a refused import. A single problem becomes its headline; several are
+/// printed first.
 pub(crate) fn refuse_file(problems: &[&ImportProblem], out: &mut CliOutput) -> Failure {
     if let [it] = problems {
         let line = it.line.map_or_else(String::new, |line| format!(", line {line}"));

@@ -41,8 +41,9 @@ impl From<RoleArgument> for Role {
     }
 }
 
-/// Finds the dimensions that a new member is to answer in the open reviews, by id or title; `all` means every one, and
-/// `none` assigns nothing. A dimension has to be in the framework of one of these reviews. Returns `None` if none is named.
+/// Finds the dimensions that a new member is to answer in the open reviews, by id or title; `all`
+/// means every one, and `none` assigns nothing. A dimension has to be in the framework of one of
+/// these reviews. Returns `None` if none is named.
 pub(crate) fn find_dimensions(
     workspace: &Workspace,
     wanted: &[String],
@@ -88,7 +89,8 @@ pub(crate) fn read_ticket(given: &str) -> Result<Ticket, Failure> {
         let path = unpacked.own.first().map_or(path, PathBuf::as_path);
         return find_ticket(&files::read_file(path, MAX_TICKET_FILE)?);
     }
-    // An argument with a file extension is a mistyped path: a ticket has no dot, unless it is part of a link.
+    // An argument with a file extension is a mistyped path: a ticket has no dot, unless it is part
+    // of a link.
     if path.extension().is_some() && !given.contains("://") {
         let headline = tr!("files-no-file", path = given);
         return Err(Failure::failed(

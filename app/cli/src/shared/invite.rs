@@ -1,4 +1,5 @@
-//! Makes an invitation and hands it out, for `invite` and for a change to a person who hasn't joined yet.
+//! Makes an invitation and hands it out, for `invite` and for a change to a person who hasn't
+//! joined yet.
 
 use std::path::{Path, PathBuf};
 
@@ -97,7 +98,8 @@ pub(crate) async fn invite(
         let handout = Handouts::of_invitation(ticket.invite_id(), clock::now());
         session.node().note_handouts(workspace.id, handout).await?;
         if ticket.hosts.len() > 1 && ticket.folder.is_none() {
-            // The other hosts take requests while this device is off, once they know the invitation.
+            // The other hosts take requests while this device is off, once they know the
+            // invitation.
             drop(session.node().sync_briefly(workspace.id, network::automatic::TIME_LIMIT).await);
         }
     }

@@ -9,7 +9,8 @@ use crate::{
     session::ReviewContext,
 };
 
-/// Says how the late answers of `member` can still count, with the command; `None` if there are none, or they can't.
+/// Says how the late answers of `member` can still count, with the command; `None` if there are
+/// none, or they can't.
 pub(crate) fn late_advice(context: &ReviewContext, member: MemberId) -> Option<String> {
     let workspace = context.workspace();
     let review = &context.review;

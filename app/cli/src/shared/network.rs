@@ -32,7 +32,8 @@ pub(crate) struct PeerRejection {
     pub(crate) advice: advice::Advice,
 }
 
-/// Returns a peer that refused this device since the command began, preferably one that the user dialled.
+/// Returns a peer that refused this device since the command began, preferably one that the user
+/// dialled.
 pub(crate) fn find_rejection(
     synced: &SyncedWorkspace,
     dialled_endpoints: &[[u8; 32]],
@@ -50,7 +51,8 @@ pub(crate) fn find_rejection(
     Some(PeerRejection { device, was_dialled, advice: advice::on_disconnect(&whose, reason) })
 }
 
-/// Returns the error for an activity that needs the network although `--offline` is given, such as “Joining”.
+/// Returns the error for an activity that needs the network although `--offline` is given, such as
+/// “Joining”.
 pub(crate) fn refuse_offline(activity: &str) -> Failure {
     Failure::failed(
         format!("{activity} needs the network, and --offline switches it off"),
@@ -58,8 +60,8 @@ pub(crate) fn refuse_offline(activity: &str) -> Failure {
     )
 }
 
-/// Waits up to a few seconds for the connection to the relay, if the mode has one, and returns its status. Until then,
-/// devices in other networks can't reach this one.
+/// Waits up to a few seconds for the connection to the relay, if the mode has one, and returns its
+/// status. Until then, devices in other networks can't reach this one.
 pub(crate) async fn wait_for_relay(session: &CliSession, workspace: WorkspaceId) -> RelayStatus {
     // Any reply proves that the network has started, or has failed to.
     drop(session.node().address(workspace).await);
@@ -112,7 +114,8 @@ pub(crate) fn sync_status(synced: &SyncedWorkspace) -> String {
 /// Time limit for the admission and the first sync. Hosts that don't respond are given up sooner.
 const ADMISSION_TIME_LIMIT: Duration = Duration::from_mins(1);
 
-/// Asks the invitation's hosts, unless the network is off. The state of the workspace shows the result.
+/// Asks the invitation's hosts, unless the network is off. The state of the workspace shows the
+/// result.
 pub(crate) async fn ask_for_admission(session: &CliSession, workspace: WorkspaceId) {
     let can_ask = || {
         session

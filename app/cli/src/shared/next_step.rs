@@ -1,7 +1,8 @@
 //! The last line of a command on the path of a review: the command to run next.
 //!
-//! [`NextStep`] decides the step. This module names its command, which can depend on what the user has just seen, and adds
-//! what only a terminal needs: staying online, and importing replies. The line goes to standard error, except with `--json`.
+//! [`NextStep`] decides the step. This module names its command, which can depend on what the user
+//! has just seen, and adds what only a terminal needs: staying online, and importing replies. The
+//! line goes to standard error, except with `--json`.
 
 use std::path::Path;
 
@@ -100,7 +101,8 @@ fn find_hint(session: &CliSession, last: &LastStep) -> Option<Hint> {
     follow_up.or_else(|| name_step(&context, &step, last))
 }
 
-/// Returns the command that completes `last`. The window does these by itself, or in the same dialog.
+/// Returns the command that completes `last`. The window does these by itself, or in the same
+/// dialog.
 fn follow_up(context: &ReviewContext, last: &LastStep) -> Option<Hint> {
     let workspace = context.workspace();
     let review = &context.review;

@@ -123,13 +123,15 @@ pub(crate) struct ActionOptions {
     /// Due date, month or quarter, or none
     #[arg(long, value_name = "DAY")]
     due: Option<String>,
-    /// Cost, such as "3000 EUR", or none [default currency: that of the other costs, or of your region]
+    /// Cost, such as "3000 EUR", or none
+    /// [default currency: that of the other costs, or of your region]
     #[arg(long, value_name = "AMOUNT")]
     cost: Option<String>,
 }
 
 impl ActionOptions {
-    /// Returns an entry for each option. Notes a due date that has passed, and an owner whose name is like a member's.
+    /// Returns an entry for each option. Notes a due date that has passed, and an owner whose name
+    /// is like a member's.
     pub(crate) fn to_entries(
         &self,
         context: &ReviewContext,

@@ -4,7 +4,8 @@ use muster_report::profile::ProfileText;
 
 use crate::{output::failure::Failure, session::CliSession};
 
-/// Returns the user's name for a new organisation: the one given, or else that of this device's profile.
+/// Returns the user's name for a new organisation: the one given, or else that of this device's
+/// profile.
 pub(crate) fn own_name(session: &CliSession, given: Option<String>) -> Result<String, Failure> {
     let stored = || ProfileText::Name.read(session.data_dir()).filter(|it| !it.is_empty());
     given.or_else(stored).ok_or_else(|| {

@@ -13,7 +13,8 @@ use crate::{
     session::CliSession,
 };
 
-/// Syncs with all reachable devices before a removal. Returns a warning if the sync failed or didn't finish.
+/// Syncs with all reachable devices before a removal. Returns a warning if the sync failed or
+/// didn't finish.
 pub(crate) async fn sync_before_removal(
     session: &CliSession,
     workspace: &Workspace,
@@ -24,7 +25,8 @@ pub(crate) async fn sync_before_removal(
     advice::on_sync_before_removal(workspace, &exchange, author)
 }
 
-/// Prints a warning from [`sync_before_removal`], with its remedy for a user who hasn't decided yet.
+/// Prints a warning from [`sync_before_removal`], with its remedy for a user who hasn't decided
+/// yet.
 pub(crate) fn note_unsynced(
     warning: Option<String>,
     consent: UserConsent,

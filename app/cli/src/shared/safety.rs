@@ -61,7 +61,8 @@ fn describe(finding: &SafetyFinding, safety: WorkspaceSafety<'_>) -> String {
     }
 }
 
-/// Brings a backup that is behind up to date, so that the status needn't promise it for later. Returns the new state.
+/// Brings a backup that is behind up to date, so that the status needn't promise it for later.
+/// Returns the new state.
 pub(crate) async fn finish_backup(
     session: &CliSession,
     synced: Arc<SyncedWorkspace>,
@@ -107,8 +108,8 @@ pub(crate) fn print_status(
     findings.iter().try_for_each(|it| out.line(describe(it, safety)))
 }
 
-/// Takes the steps that are due after a command: explains backups, and moves the key into the keychain. The command has
-/// succeeded, so only a failure to print is an error.
+/// Takes the steps that are due after a command: explains backups, and moves the key into the
+/// keychain. The command has succeeded, so only a failure to print is an error.
 pub(crate) async fn take_due_steps(
     session: &CliSession,
     out: &mut CliOutput,
@@ -138,7 +139,8 @@ fn remind_of_code(out: &mut CliOutput) -> Result<(), Failure> {
     out.note(format!("{} {GET_CODE}.", tr!("safety-code-overdue")))
 }
 
-/// Shows the recovery code while only this device has it. A script gets a reminder instead, because its output may be logged.
+/// Shows the recovery code while only this device has it. A script gets a reminder instead, because
+/// its output may be logged.
 pub(crate) async fn hand_over_code(
     session: &CliSession,
     synced: &SyncedWorkspace,

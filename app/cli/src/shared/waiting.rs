@@ -27,7 +27,8 @@ pub(crate) fn reminders(workspace: &Workspace) -> Vec<String> {
     dispute.into_iter().chain(waiting).map(|it| format!("{it}. See `muster resolve`.")).collect()
 }
 
-/// Points out the other devices of the member who was let in with `device`, their namesakes, and a review that they missed.
+/// Points out the other devices of the member who was let in with `device`, their namesakes, and a
+/// review that they missed.
 pub(crate) fn note_admission(
     workspace: &Workspace,
     device: DeviceId,
@@ -40,7 +41,8 @@ pub(crate) fn note_admission(
     notes.into_iter().flatten().chain(warn_of_namesakes(workspace)).try_for_each(|it| out.note(it))
 }
 
-/// Returns a note with the other devices of the member who was let in with `device`, in case one of them is lost.
+/// Returns a note with the other devices of the member who was let in with `device`, in case one of
+/// them is lost.
 fn list_earlier_devices(workspace: &Workspace, device: &DeviceId) -> Option<String> {
     let mut members = workspace.members.values();
     let member = members.find(|it| it.devices.iter().any(|card| card.device == *device))?;

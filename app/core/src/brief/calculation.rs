@@ -1,6 +1,7 @@
 //! The exact figures of a result, with the rules that lead from the ratings to the tiers.
 //!
-//! A *ladder* is a framework's list of tiers for the whole result or for a part. Each tier is a *rung* with conditions.
+//! A *ladder* is a framework's list of tiers for the whole result or for a part. Each tier is a
+//! *rung* with conditions.
 
 use std::collections::BTreeMap;
 

@@ -98,7 +98,8 @@ fn replaces_estimate(source: &BriefSource<'_>) -> bool {
     !review.is_short_form() && source.workspace.review_before(review).is_some_and(is_estimate)
 }
 
-/// Returns the trend of a figure that moved in `direction`, while like with like moved in `like_with_like`.
+/// Returns the trend of a figure that moved in `direction`, while like with like moved in
+/// `like_with_like`.
 fn find_trend(
     source: &BriefSource<'_>,
     direction: Ordering,
@@ -125,7 +126,8 @@ fn find_trend(
     }
 }
 
-/// Returns whether the lead's judgements have added more to the score than the change of people has.
+/// Returns whether the lead's judgements have added more to the score than the change of people
+/// has.
 fn is_raised_by_judgements(source: &BriefSource<'_>, before: &Retrospect) -> bool {
     let judged = source.judgements.iter().filter_map(|it| before.causes.questions.get(it));
     let gain: Exact = judged.filter_map(|it| it.parts.get(&Cause::Judgement)).sum();
@@ -169,7 +171,8 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
     {
         let now = format.out_of_highest(value);
         let direction = format.rounded(value).cmp(&format.rounded(old));
-        // The words agree with the printed parts: one that is too small to be printed isn't mentioned.
+        // The words agree with the printed parts: one that is too small to be printed isn't
+        // mentioned.
         let parts = before.causes.clone().for_readers().parts;
         let (shown, _) = format.split_change(old, value, &parts.values().collect::<Vec<_>>());
         let progress: Exact = parts
@@ -178,7 +181,8 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
             .filter(|(cause, _)| cause.is_progress())
             .map(|(_, amount)| amount)
             .sum();
-        // “Up from 2.3” would credit the organisation with a rise that is mostly due to something else.
+        // “Up from 2.3” would credit the organisation with a rise that is mostly due to something
+        // else.
         let others = parts.keys().zip(&shown).filter(|(cause, _)| !cause.is_progress());
         let gained: Exact = others.map(|(_, amount)| amount).filter(|it| !it.is_negative()).sum();
         let is_minor = progress > Exact::zero() && gained > progress;
@@ -198,7 +202,8 @@ pub(super) fn is_mostly_judged(source: &BriefSource<'_>, node: &Node) -> bool {
     2 * rated.iter().filter(|it| source.judgements.contains(&it.id)).count() > rated.len()
 }
 
-/// Returns whether a rise in the score of `node` is mostly due to who answered, or to the lead's judgements.
+/// Returns whether a rise in the score of `node` is mostly due to who answered, or to the lead's
+/// judgements.
 pub(super) fn is_rise_borrowed(source: &BriefSource<'_>, node: &Node) -> bool {
     let Some(before) = source.before.as_ref().filter(|it| it.imported.is_none()) else {
         return false;
@@ -218,7 +223,8 @@ pub(super) fn is_rise_borrowed(source: &BriefSource<'_>, node: &Node) -> bool {
     }
     let is_unexplained = rest <= Exact::zero();
     if is_unexplained {
-        // No rating has risen, so the score did because a weak subject has lost its answers, or one was guessed.
+        // No rating has risen, so the score did because a weak subject has lost its answers, or one
+        // was guessed.
         let has_judgement =
             questions_below(node).iter().any(|it| source.judgements.contains(&it.id));
         borrowed > Exact::zero() || has_unanswered || has_judgement
@@ -229,7 +235,8 @@ pub(super) fn is_rise_borrowed(source: &BriefSource<'_>, node: &Node) -> bool {
     }
 }
 
-/// Returns the levels that the subjects below `node` seem to have gained in all, because weaker ones have lost their ratings.
+/// Returns the levels that the subjects below `node` seem to have gained in all, because weaker
+/// ones have lost their ratings.
 fn lift_by_silence(source: &BriefSource<'_>, node: &Node) -> Option<Exact> {
     let previous = source.workspace.previous_result(source.now.review)?;
     let framework = source.workspace.framework_of(previous)?;
@@ -254,8 +261,8 @@ fn lift_by_silence(source: &BriefSource<'_>, node: &Node) -> Option<Exact> {
     Some(kept.iter().map(|it| it - &mean).sum())
 }
 
-/// States each of `causes` with its part of the change from `before` to `outcome`. The printed parts add up to the
-/// difference of the printed scores.
+/// States each of `causes` with its part of the change from `before` to `outcome`. The printed
+/// parts add up to the difference of the printed scores.
 fn describe_causes(
     framework: &Framework,
     outcome: &ReviewOutcome,

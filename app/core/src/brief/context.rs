@@ -1,4 +1,5 @@
-//! The organisation beside others: published figures, the barriers that apply, and featured open questions.
+//! The organisation beside others: published figures, the barriers that apply, and featured open
+//! questions.
 
 use std::collections::BTreeMap;
 
@@ -83,8 +84,9 @@ pub(super) fn applying_barriers(
         .collect()
 }
 
-/// Returns the framework's remedy if all questions of `barrier` are low. Otherwise that remedy may ask for something
-/// that is in place, so the next step of the most important low question replaces it.
+/// Returns the framework's remedy if all questions of `barrier` are low. Otherwise that remedy may
+/// ask for something that is in place, so the next step of the most important low question replaces
+/// it.
 fn barrier_remedy(
     framework: &Framework,
     barrier: &Barrier,
@@ -139,8 +141,8 @@ fn featured_first(framework: &Framework) -> impl Iterator<Item = &Node> {
     featured.iter().filter_map(|it| framework.node(it)).chain(others)
 }
 
-/// Returns the texts that the report can quote, by question, and for each whether it does. They are the answers to featured
-/// questions, and the words of interviews.
+/// Returns the texts that the report can quote, by question, and for each whether it does. They are
+/// the answers to featured questions, and the words of interviews.
 pub fn quotable_answers<'a>(
     workspace: &Workspace,
     framework: &'a Framework,

@@ -27,7 +27,8 @@ use crate::{
     text::{i18n::tr, labels},
 };
 
-/// The questions of a dimension that are asked and have levels or a figure, in the order of the framework.
+/// The questions of a dimension that are asked and have levels or a figure, in the order of the
+/// framework.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct DimensionRatings {
     pub title: String,
@@ -51,7 +52,8 @@ pub struct QuestionRating {
     pub rating: String,
     /// The same in the previous review.
     pub before: String,
-    /// Whether it is better (`true`) or worse than then; `None` unless like can be compared with like.
+    /// Whether it is better (`true`) or worse than then; `None` unless like can be compared with
+    /// like.
     pub has_improved: Option<bool>,
     /// Whether it applies and has no rating.
     pub is_unrated: bool,
@@ -98,7 +100,8 @@ pub struct PublishedFigures {
 }
 
 impl DimensionRatings {
-    /// Describes the dimension `id` in `review`, whose brief is `brief`. Returns `None` if it has no such questions.
+    /// Describes the dimension `id` in `review`, whose brief is `brief`. Returns `None` if it has
+    /// no such questions.
     pub fn new(workspace: &Workspace, review: &Review, brief: &Brief, id: &NodeId) -> Option<Self> {
         let now = ScoredReview::new(workspace, review)?;
         let dimension = now.framework.node(id)?;
@@ -131,7 +134,8 @@ impl DimensionRatings {
 }
 
 impl QuestionRating {
-    /// Describes `question` in `review`, whose brief is `brief`. Returns `None` if it isn't asked, or takes a text.
+    /// Describes `question` in `review`, whose brief is `brief`. Returns `None` if it isn't asked,
+    /// or takes a text.
     pub fn new(
         workspace: &Workspace,
         review: &Review,
@@ -327,7 +331,8 @@ pub fn notes_on<'a>(workspace: &Workspace, review: &'a Review, question: &NodeId
 }
 
 impl Brief {
-    /// Returns the state of the finding that deals with `question`. A fixed one counts while the rating still falls short.
+    /// Returns the state of the finding that deals with `question`. A fixed one counts while the
+    /// rating still falls short.
     pub fn finding_state(&self, question: &NodeId) -> Option<FindingState> {
         let related = self.findings.iter().filter(|it| it.questions.contains(question));
         related
@@ -337,7 +342,8 @@ impl Brief {
     }
 }
 
-/// Returns whether the list of findings follows the ratings of `review`, and not those of a later one.
+/// Returns whether the list of findings follows the ratings of `review`, and not those of a later
+/// one.
 pub fn is_source_of_findings(workspace: &Workspace, review: &Review) -> bool {
     workspace.rated_review(workspace.newest_review(review)).is_some_and(|it| it.id == review.id)
 }

@@ -5,7 +5,8 @@ use muster_model::content::retrospect::Cause;
 use super::{BriefSource, headline};
 use crate::{setup::defaults, text::i18n::tr};
 
-/// Returns a sentence if the tier has moved because this review took the next edition of a shipped framework.
+/// Returns a sentence if the tier has moved because this review took the next edition of a shipped
+/// framework.
 pub(super) fn describe_new_rule(source: &BriefSource<'_>) -> Option<String> {
     let before = source.before.as_ref().filter(|_| headline::has_result(source.now))?;
     let previous = source.workspace.review_before(source.now.review)?;

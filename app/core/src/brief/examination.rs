@@ -89,7 +89,8 @@ impl BriefCheck {
     }
 }
 
-/// Returns the checks to list with `review`: those that count in it, and for the latest review all of today's.
+/// Returns the checks to list with `review`: those that count in it, and for the latest review all
+/// of today's.
 pub fn listed_checks(workspace: &Workspace, review: &Review) -> BTreeMap<NodeId, Check> {
     if workspace.review_after(review).is_some() {
         return review.inputs.as_ref().map(|it| it.checks.clone()).unwrap_or_default();
@@ -122,7 +123,8 @@ pub fn describe_check_reason(reason: CheckReason) -> &'static str {
     }
 }
 
-/// Tells a respondent the level that an earlier check or decision gave `question`, if that still counts.
+/// Tells a respondent the level that an earlier check or decision gave `question`, if that still
+/// counts.
 pub fn describe_standing_judgement(
     review: &Review,
     framework: &Framework,
@@ -175,7 +177,8 @@ pub(super) fn describe_basis(source: &BriefSource<'_>) -> Statement {
     }
 }
 
-/// States that the result would be lower or undetermined without the lead's judgements, if it would.
+/// States that the result would be lower or undetermined without the lead's judgements, if it
+/// would.
 pub(super) fn describe_reliance(source: &BriefSource<'_>) -> Option<Statement> {
     let ScoredReview { review, framework, outcome, .. } = source.now;
     let without = source.workspace.result_without_judgements(review)?;
@@ -240,7 +243,8 @@ pub(crate) fn lacks_rating(review: &Review, framework: &Framework, question: &No
         || (review.is_short_form() && !inputs.asks(framework, question))
 }
 
-/// Names the important subjects without a rating, if the result has the top tier. They could have ruled it out.
+/// Names the important subjects without a rating, if the result has the top tier. They could have
+/// ruled it out.
 pub(super) fn name_unrated_beside_top(now: ScoredReview<'_>) -> Option<String> {
     let ScoredReview { framework, outcome, .. } = now;
     let is_top = outcome.tier.as_ref()?.rank + 1 == ladder::main_ladder(now)?.rungs.len();

@@ -1,6 +1,8 @@
-//! The way from a result to the next tier: its conditions as a checklist, and steps that would meet them.
+//! The way from a result to the next tier: its conditions as a checklist, and steps that would meet
+//! them.
 //!
-//! A result without a tier has the count of its ratings instead, and the steps of the questions that fall short.
+//! A result without a tier has the count of its ratings instead, and the steps of the questions
+//! that fall short.
 
 mod conditions;
 
@@ -103,7 +105,8 @@ impl Explanation {
     }
 }
 
-/// Returns the unrated questions of a review that has no result, the most important first; `None` if it has a result.
+/// Returns the unrated questions of a review that has no result, the most important first; `None`
+/// if it has a result.
 ///
 /// It is much cheaper than a whole [`Brief`](super::Brief).
 pub fn missing_ratings(workspace: &Workspace, review: &Review) -> Option<Vec<UnratedQuestion>> {
@@ -192,7 +195,8 @@ impl Explainer<'_> {
         }
     }
 
-    /// Explains a result that is a level for each dimension. Its next tier is the level that the weakest ones lack.
+    /// Explains a result that is a level for each dimension. Its next tier is the level that the
+    /// weakest ones lack.
     fn by_dimensions(&self) -> Explanation {
         let ScoredReview { framework, inputs, outcome, .. } = self.now;
         let mut ladders = Vec::new();
@@ -285,7 +289,8 @@ impl Explainer<'_> {
         })
     }
 
-    /// States how `changes` move the score of their dimension, or the overall one if they are in several.
+    /// States how `changes` move the score of their dimension, or the overall one if they are in
+    /// several.
     fn describe_effect(&self, changes: &[AnswerChange]) -> Option<String> {
         let ScoredReview { framework, inputs, outcome, .. } = self.now;
         let dimensions = dimensions_of(framework, changes.iter().map(|it| &it.question));
@@ -300,7 +305,8 @@ impl Explainer<'_> {
         (from != to).then(|| tr!("why-effect", title = title, from = from, to = to))
     }
 
-    /// Names the questions and dimensions that `conditions` find too low. If they name none, evidence is missing.
+    /// Names the questions and dimensions that `conditions` find too low. If they name none,
+    /// evidence is missing.
     fn describe_held_back(&self, conditions: &[ConditionOutcome], steps: &[Step]) -> String {
         let ScoredReview { framework, inputs, outcome, .. } = self.now;
         let lacks_score = |condition: &ConditionOutcome| {

@@ -45,7 +45,8 @@ pub struct Strength {
     pub level: String,
     /// Whether the level is that of a check.
     pub is_checked: bool,
-    /// Whether other subjects were checked and this one wasn't, so that a reader might take it for checked too.
+    /// Whether other subjects were checked and this one wasn't, so that a reader might take it for
+    /// checked too.
     #[serde(skip)]
     lacks_check: bool,
 }
@@ -87,8 +88,8 @@ pub struct GapAdvice {
     pub done: Vec<String>,
 }
 
-/// Returns the description of `level` that is particular to the question. One that other questions share, such as “We do
-/// part of this”, says no more than the level's label.
+/// Returns the description of `level` that is particular to the question. One that other questions
+/// share, such as “We do part of this”, says no more than the level's label.
 pub(super) fn own_anchor<'a>(
     framework: &'a Framework,
     question: &'a Node,
@@ -168,7 +169,8 @@ pub(super) fn describe_gaps(
     ranked.iter().filter(|it| it.has_next_step()).map(describe).collect()
 }
 
-/// Returns the number of `level` and of the highest one, on a scale of maturity. Its labels mean little alone.
+/// Returns the number of `level` and of the highest one, on a scale of maturity. Its labels mean
+/// little alone.
 pub(super) fn level_numbers(
     framework: &Framework,
     standing: &QuestionStanding<'_>,
@@ -253,7 +255,8 @@ fn action_titles(source: &BriefSource<'_>, is_listed: impl Fn(&Action) -> bool) 
     actions.into_iter().map(|it| it.title.clone()).collect()
 }
 
-/// Names the actions for `question` that were done since the review before `review`; `None` if there are none.
+/// Names the actions for `question` that were done since the review before `review`; `None` if
+/// there are none.
 pub fn describe_done_actions(
     workspace: &Workspace,
     review: &Review,

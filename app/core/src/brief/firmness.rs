@@ -29,7 +29,8 @@ pub(super) fn describe_firmness(now: ScoredReview<'_>) -> Vec<Statement> {
     }
     let (n, changed) = count_carried(now);
     if n > 0 {
-        // Old ratings that people now contradict, or that make up most of the result, outweigh all but the first doubt.
+        // Old ratings that people now contradict, or that make up most of the result, outweigh all
+        // but the first doubt.
         let place = if changed > 0 || 2 * n > of { doubts.len().min(1) } else { doubts.len() };
         doubts.insert(place, Statement::CarriedOver { n, changed, of });
     }
@@ -50,8 +51,8 @@ fn describe_missing(now: ScoredReview<'_>) -> Option<Statement> {
     (n > 0).then(|| Statement::MissingAnswers { n, tier: other.name.clone() })
 }
 
-/// Gives the distance of the score from the limit of its tier, if that is at most 0.3. Otherwise it gives that from
-/// the next tier, if nothing else is missing for it.
+/// Gives the distance of the score from the limit of its tier, if that is at most 0.3. Otherwise it
+/// gives that from the next tier, if nothing else is missing for it.
 fn describe_margin(now: ScoredReview<'_>) -> Option<Statement> {
     let format = headline::overall_format(now.framework, now.outcome)?;
     let score = format.rounded(now.outcome.overall()?.value.as_ref()?);
@@ -70,7 +71,8 @@ fn describe_margin(now: ScoredReview<'_>) -> Option<Statement> {
         .then(|| Statement::BelowLimit { by: format_figure(&by), tier })
 }
 
-/// Counts the ratings that are earlier decisions or checks, and those of them whose answers have changed.
+/// Counts the ratings that are earlier decisions or checks, and those of them whose answers have
+/// changed.
 fn count_carried(now: ScoredReview<'_>) -> (usize, usize) {
     let review = now.review;
     let mut n = 0;

@@ -1,7 +1,8 @@
 //! The title of a suggested fix.
 //!
-//! It becomes the title of an action, so it has to make sense without its question. A pack's hash covers its text, so the
-//! titles of the shipped frameworks lie beside the packs, and serve every edition.
+//! It becomes the title of an action, so it has to make sense without its question. A pack's hash
+//! covers its text, so the titles of the shipped frameworks lie beside the packs, and serve every
+//! edition.
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
@@ -49,8 +50,8 @@ fn parse(json: &str) -> Titles {
     serde_json::from_str(json).expect("the shipped titles are valid")
 }
 
-/// Returns the advice for `question` at `level` in a few words: its shipped title, or else its first sentence. Returns
-/// `None` if the framework has no advice.
+/// Returns the advice for `question` at `level` in a few words: its shipped title, or else its
+/// first sentence. Returns `None` if the framework has no advice.
 pub fn suggest_fix(framework: &Framework, question: &Node, level: &OptionId) -> Option<String> {
     let advice = advice_at(framework, question, level)?;
     let shipped = TITLES.iter().find(|(id, _)| *id == framework.pack().id.as_str());
@@ -65,7 +66,8 @@ pub(super) fn title_from(text: &str) -> String {
     first_sentence(text).chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect()
 }
 
-/// Returns the first sentence of `text`, without its full stop. Abbreviations such as “Dr.” or “e.g.” don't end it.
+/// Returns the first sentence of `text`, without its full stop. Abbreviations such as “Dr.” or
+/// “e.g.” don't end it.
 pub(crate) fn first_sentence(text: &str) -> &str {
     let line = text.lines().next().unwrap_or_default();
     let is_end = |(before, after): &(&str, &str)| {

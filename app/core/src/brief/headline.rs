@@ -17,7 +17,8 @@ use crate::text::{
     labels,
 };
 
-/// States the result of `review` in the framework's own way, without a full stop; empty if it has none here.
+/// States the result of `review` in the framework's own way, without a full stop; empty if it has
+/// none here.
 pub fn describe_headline(workspace: &Workspace, review: &Review) -> String {
     ScoredReview::new(workspace, review)
         .map(|it| qualified_headline(it).to_string())
@@ -57,7 +58,8 @@ pub(super) fn qualified_headline(now: ScoredReview<'_>) -> Statement {
         let titles = essentials.into_iter().map(|it| now.framework.short_title(it).to_owned());
         return Statement::UnratedEssentials(titles.collect());
     };
-    // A headline that counts hides every question that doesn't apply. For others, the footnote counts them.
+    // A headline that counts hides every question that doesn't apply. For others, the footnote
+    // counts them.
     let hides_some =
         has_field(now, HeadlineField::Applicable) || 4 * counts.not_applicable >= counts.asked();
     Statement::Headline {
@@ -73,7 +75,8 @@ pub(super) fn has_field(now: ScoredReview<'_>, field: HeadlineField) -> bool {
     template(now.framework, now.outcome).is_some_and(|it| it.contains(field.placeholder()))
 }
 
-/// Returns the declared headline. Without one, it states the tier, else the overall score, else the dimensions' tiers.
+/// Returns the declared headline. Without one, it states the tier, else the overall score, else the
+/// dimensions' tiers.
 fn template(framework: &Framework, outcome: &ReviewOutcome) -> Option<String> {
     let [tier, score, max, _, _, levels] = HeadlineField::ALL.map(HeadlineField::placeholder);
     // A framework's own sentence may count questions, of which scores for groups say nothing.
@@ -81,7 +84,8 @@ fn template(framework: &Framework, outcome: &ReviewOutcome) -> Option<String> {
         || (framework.has_tier_headline() && outcome.tier.is_some());
     if has_own && let Some(headline) = &framework.pack().headline {
         let text = framework.localized(&headline.text);
-        // The levels are a clause in the user's language, which can't continue a sentence in another one.
+        // The levels are a clause in the user's language, which can't continue a sentence in
+        // another one.
         let is_mixed =
             text.contains(levels) && !headline.text.contains_key(current_locale().code());
         return Some(if is_mixed {

@@ -29,8 +29,8 @@ pub(super) fn lacks_one_condition(now: ScoredReview<'_>) -> bool {
     main_ladder(now).and_then(next_rung).is_some_and(|it| unmet(it).count() == 1)
 }
 
-/// Returns the name of the next tier if the score would make a reader expect it: it lacks only evidence or essentials,
-/// or has its overall score and is held back by single dimensions.
+/// Returns the name of the next tier if the score would make a reader expect it: it lacks only
+/// evidence or essentials, or has its overall score and is held back by single dimensions.
 pub(super) fn expected_tier(now: ScoredReview<'_>) -> Option<&str> {
     let next = next_rung(main_ladder(now)?)?;
     // A condition that can't be judged yet holds nothing back.

@@ -6,7 +6,8 @@ use muster_scoring::framework::HeadlineField;
 use super::{BriefSource, ScoredReview, headline, ladder};
 use crate::text::labels;
 
-/// The overall score and the tiers. Fields are empty where the headline states no result, or the framework has none such.
+/// The overall score and the tiers. Fields are empty where the headline states no result, or the
+/// framework has none such.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct OverallScore {
     /// The score with the highest possible one: `2.8 of 5`.
@@ -54,9 +55,11 @@ impl OverallScore {
         Some((name, limit.as_ref().filter(|it| Some(*it) > self.value.as_ref())?))
     }
 
-    /// Returns the start and name of each tier, and the position of the score, as shares of the scale.
+    /// Returns the start and name of each tier, and the position of the score, as shares of the
+    /// scale.
     ///
-    /// Returns `None` unless the score alone leads to the tier that is reached, because the picture would show another.
+    /// Returns `None` unless the score alone leads to the tier that is reached, because the picture
+    /// would show another.
     pub fn scale(&self) -> Option<(Vec<(f32, String)>, f32)> {
         let range = self.range.as_ref()?;
         let value = self.value.as_ref()?;

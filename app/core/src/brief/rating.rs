@@ -28,7 +28,8 @@ pub struct ShortRating {
 }
 
 impl ShortRating {
-    /// Shortens `brief`, which is that of `review`. Returns `None` if its headline states no result.
+    /// Shortens `brief`, which is that of `review`. Returns `None` if its headline states no
+    /// result.
     pub fn new(workspace: &Workspace, review: &Review, brief: &Brief) -> Option<Self> {
         let ScoredReview { framework, outcome, .. } = ScoredReview::new(workspace, review)?;
         let Statement::Headline { result, is_estimate, .. } = &brief.headline else { return None };

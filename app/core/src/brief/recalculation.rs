@@ -1,4 +1,5 @@
-//! Differences between a signed result and the one that this version calculates. The sentences lack their last full stop.
+//! Differences between a signed result and the one that this version calculates. The sentences lack
+//! their last full stop.
 
 use muster_base::ids::NodeId;
 use muster_model::snapshot::{Review, Workspace};
@@ -19,7 +20,8 @@ const MAX_PRINTED: usize = 1;
 /// Maximum number of questions and groups that are named as differing.
 const MAX_NAMED: usize = 10;
 
-/// Returns the notice that every output of `review` carries if a tier, a printed score or a decisive rating differs.
+/// Returns the notice that every output of `review` carries if a tier, a printed score or a
+/// decisive rating differs.
 pub fn describe_recalculation(workspace: &Workspace, review: &Review) -> Option<String> {
     let has_other_details = review.recalculation.as_ref()?.has_other_details;
     let mut sentences = Vec::from_iter(give_both_results(workspace, review));
@@ -39,7 +41,8 @@ fn give_both_results(workspace: &Workspace, review: &Review) -> Option<String> {
     })
 }
 
-/// Gives the calculated tier and overall score of `review` in a few words, if the signed ones differ.
+/// Gives the calculated tier and overall score of `review` in a few words, if the signed ones
+/// differ.
 pub(super) fn describe_briefly(framework: &Framework, review: &Review) -> Option<String> {
     let calculated = print_figures(framework, review.differing_result()?, None);
     let signed = print_figures(framework, review.result.as_ref()?, None);
@@ -79,7 +82,8 @@ fn name_differing_nodes(now: ScoredReview<'_>, calculated: &ReviewOutcome) -> St
     tr!("versions-other-figures", names = list_some(&names, "; ", MAX_NAMED))
 }
 
-/// Returns the most prominent figures that the signed and the `calculated` result print differently.
+/// Returns the most prominent figures that the signed and the `calculated` result print
+/// differently.
 fn contrast(now: ScoredReview<'_>, calculated: &ReviewOutcome) -> Option<[String; 2]> {
     let framework = now.framework;
     let both = [now.outcome, calculated];
@@ -95,7 +99,8 @@ fn contrast(now: ScoredReview<'_>, calculated: &ReviewOutcome) -> Option<[String
     if differ(&headlines) {
         return Some(headlines);
     }
-    // The ratings of essentials and of checked questions decide the ticks and findings of the board summary.
+    // The ratings of essentials and of checked questions decide the ticks and findings of the board
+    // summary.
     let mut decisive = framework.questions();
     decisive.retain(|it| it.essential || now.inputs.checks.contains_key(&it.id));
     let mut nodes: Vec<&Node> = framework.dimensions().iter().chain(decisive).collect();

@@ -55,8 +55,8 @@ pub struct ScoreRow {
     pub texts: [String; 3],
     /// Difference between the first two texts, with its sign.
     pub change: String,
-    /// Whether the score has risen mostly because of who answered, or by the lead's judgements. It then has no `change`,
-    /// and charts leave the earlier score out.
+    /// Whether the score has risen mostly because of who answered, or by the lead's judgements. It
+    /// then has no `change`, and charts leave the earlier score out.
     #[serde(skip)]
     pub is_rise_borrowed: bool,
     /// Whether most of its ratings are the lead's judgement.
@@ -77,7 +77,8 @@ pub(crate) fn format_score(framework: &Framework, measure: &MeasureOutcome) -> O
 /// Notation of the scores of one measure.
 pub(super) struct ScoreFormat<'a> {
     range: Option<&'a (Exact, Exact)>,
-    /// Decimal places: those of the framework's own rounding, or else one. A wide scale such as percent has none.
+    /// Decimal places: those of the framework's own rounding, or else one. A wide scale such as
+    /// percent has none.
     digits: u32,
 }
 
@@ -117,7 +118,8 @@ impl<'a> ScoreFormat<'a> {
         self.range == Some(&(Exact::zero(), Exact::whole(100)))
     }
 
-    /// Formats the difference of two scores as they are shown, so that the reader's own subtraction agrees.
+    /// Formats the difference of two scores as they are shown, so that the reader's own subtraction
+    /// agrees.
     pub(super) fn change(&self, before: &Exact, now: &Exact) -> String {
         let difference = &self.rounded(now) - &self.rounded(before);
         with_sign(&difference, self.digits)
@@ -133,8 +135,9 @@ impl<'a> ScoreFormat<'a> {
         }
     }
 
-    /// Rounds the `parts` of a change so that they add up to it as it is shown (largest remainder method). No part gets
-    /// a sign that it doesn't have. Returns them with their number of decimal places.
+    /// Rounds the `parts` of a change so that they add up to it as it is shown (largest remainder
+    /// method). No part gets a sign that it doesn't have. Returns them with their number of decimal
+    /// places.
     pub(super) fn split_change(
         &self,
         before: &Exact,
@@ -147,7 +150,8 @@ impl<'a> ScoreFormat<'a> {
         let mut rest = &(&self.rounded(now) - &self.rounded(before)) - &shown.iter().sum();
         let sign = Exact::whole(if rest.is_negative() { -1 } else { 1 });
         let step = sign.checked_div(&Exact::whole(10_i64.saturating_pow(digits))).unwrap_or(sign);
-        // Rounding leaves less than this many steps. Stored parts that don't add up must not make the loop endless.
+        // Rounding leaves less than this many steps. Stored parts that don't add up must not make
+        // the loop endless.
         for _ in 0..=parts.len() {
             let may_take = |(shown, exact): &(&mut Exact, &&Exact)| {
                 !exact.is_zero() && &(&**shown + &step) * exact >= zero
@@ -209,7 +213,8 @@ impl ScoreTable {
         }
     }
 
-    /// Returns the ends of `range` and between them the limits of the bands, or else whole numbers, or else quarters.
+    /// Returns the ends of `range` and between them the limits of the bands, or else whole numbers,
+    /// or else quarters.
     fn ticks(&self, range: &(Exact, Exact)) -> Vec<Exact> {
         let (low, high) = range;
         let mut ticks: Vec<Exact> = self.bands.iter().map(|(start, _)| start.clone()).collect();
@@ -357,7 +362,8 @@ impl ScoreReader<'_> {
         }
     }
 
-    /// Returns the score at which the rung `id` of `node` begins. Where the score counts the rungs, that is its position.
+    /// Returns the score at which the rung `id` of `node` begins. Where the score counts the rungs,
+    /// that is its position.
     fn lowest_score_of(&self, node: &NodeId, id: &RungId, lowest: &Exact) -> Option<Exact> {
         let band = self.bands(node, lowest).into_iter().find(|(rung, ..)| *rung == *id);
         band.map(|(_, start, _)| start).or_else(|| {
@@ -367,7 +373,8 @@ impl ScoreReader<'_> {
         })
     }
 
-    /// Returns the rungs of the ladder of `node` with their lowest scores; none unless each needs only a score.
+    /// Returns the rungs of the ladder of `node` with their lowest scores; none unless each needs
+    /// only a score.
     fn bands(&self, node: &NodeId, lowest: &Exact) -> Vec<(RungId, Exact, String)> {
         let ScoredReview { framework, outcome, .. } = self.source.now;
         let score = outcome.measures.iter().find(|it| it.node.as_ref() == Some(node));

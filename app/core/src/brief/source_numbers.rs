@@ -23,7 +23,8 @@ pub fn describe_target(review: &Review, node: &NodeId) -> Option<String> {
     review.inputs.as_ref()?.imported_targets.contains(node).then(|| describe(numbers, number))
 }
 
-/// Returns the mean of the file's scores; `None` if they needed no conversion, or only some of them count.
+/// Returns the mean of the file's scores; `None` if they needed no conversion, or only some of them
+/// count.
 pub fn describe_mean(framework: &Framework, review: &Review) -> Option<String> {
     let numbers = review.settings.source_numbers()?;
     let counted = &review.inputs.as_ref()?.imported;

@@ -1,6 +1,7 @@
 //! Muster's sentences about a result, each with the figures that it states.
 //!
-//! `tests/laws` recomputes every kind from the inputs, in a match without a wildcard. So a new kind needs a proof there.
+//! `tests/laws` recomputes every kind from the inputs, in a match without a wildcard. So a new kind
+//! needs a proof there.
 
 use std::fmt;
 
@@ -16,7 +17,8 @@ use crate::text::{
 /// Maximum number of questions that a sentence names. Their titles may be whole sentences.
 const MAX_LISTED: usize = 2;
 
-/// Direction of a change. It needs like with like: the same people's answers to the same questions, or repeated checks.
+/// Direction of a change. It needs like with like: the same people's answers to the same questions,
+/// or repeated checks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Trend {
     Same,
@@ -42,7 +44,8 @@ pub enum EarlierSource {
 
 /// A sentence about a result. It is displayed and serialised as text in the current language.
 ///
-/// Scores are texts as they are printed, tiers are names, and `last` is the title of the previous review.
+/// Scores are texts as they are printed, tiers are names, and `last` is the title of the previous
+/// review.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Statement {
     /// The `result` in the framework's words, with all that qualifies it.
@@ -105,7 +108,8 @@ pub enum Statement {
         /// The mean of the file's own scores, if the framework has another scale.
         mean: Option<String>,
     },
-    /// The names of the `checkers` in this review, and the number of `people` who answered; `None` for an import.
+    /// The names of the `checkers` in this review, and the number of `people` who answered; `None`
+    /// for an import.
     Basis {
         checkers: Vec<String>,
         /// Numbers of their tests, and of their checks against documents.
@@ -146,7 +150,8 @@ pub enum Statement {
     },
     /// Without the answers of one person, the tier would be another.
     OnePersonDecides,
-    /// Number of ratings that are decisions or checks of an earlier review, and of those whose answers changed since.
+    /// Number of ratings that are decisions or checks of an earlier review, and of those whose
+    /// answers changed since.
     CarriedOver {
         n: usize,
         changed: usize,

@@ -6,7 +6,8 @@ use muster_model::snapshot::{Workspace, progress::required_questions};
 use super::ScoredReview;
 use crate::text::{i18n::tr, labels};
 
-/// Names review, scope and framework in a line, with the number of questions if only some are asked.
+/// Names review, scope and framework in a line, with the number of questions if only some are
+/// asked.
 pub(super) fn describe_subject(workspace: &Workspace, now: ScoredReview<'_>) -> String {
     let ScoredReview { review, framework, .. } = now;
     let pack = framework.pack();

@@ -1,4 +1,5 @@
-//! Findings in words: the facilitator's where there are any, and else those of a check or of the framework.
+//! Findings in words: the facilitator's where there are any, and else those of a check or of the
+//! framework.
 
 use muster_base::{
     ids::{Name, NodeId},
@@ -53,7 +54,8 @@ pub struct BriefFinding {
     /// The fault: in the words of the facilitator, of its check, or of the level that people chose.
     pub observation: String,
     pub observed_by: ObservationSource,
-    /// The rating of its first question, and the level that is expected. It is left out once a later check is known.
+    /// The rating of its first question, and the level that is expected. It is left out once a
+    /// later check is known.
     pub rating: String,
     /// The level of that rating, or of the later check.
     #[serde(skip)]
@@ -252,7 +254,8 @@ impl Wording<'_> {
             && !finding.has_failed_check
     }
 
-    /// Names a finding after its question. A requirement alone would read as a statement of fact, so its rating comes first.
+    /// Names a finding after its question. A requirement alone would read as a statement of fact,
+    /// so its rating comes first.
     fn title(&self) -> String {
         let Some(question) = self.question.filter(|_| self.finding.title.is_empty()) else {
             return self.finding.title.clone();
@@ -323,8 +326,8 @@ impl Wording<'_> {
             && 2 * higher.count() > chosen.len()
     }
 
-    /// Returns the framework's sentence for the level that falls short. It may not fit an imported score or a decision outside
-    /// the answers, and would read as praise at a sufficient level.
+    /// Returns the framework's sentence for the level that falls short. It may not fit an imported
+    /// score or a decision outside the answers, and would read as praise at a sufficient level.
     fn level_sentence(&self) -> Option<String> {
         let level = self.finding.shortfall.as_ref().or(self.finding.level.as_ref())?;
         let question = self.question.filter(|_| !self.has_recovered())?;

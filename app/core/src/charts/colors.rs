@@ -1,4 +1,5 @@
-//! Colours of charts and levels, and their values on white paper. The window has its own values for each theme.
+//! Colours of charts and levels, and their values on white paper. The window has its own values for
+//! each theme.
 
 use std::fmt;
 

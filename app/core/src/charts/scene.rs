@@ -1,4 +1,5 @@
-//! Parts of a chart, independent of the output format: [`ChartScene`] with its marks, and helpers to draw them.
+//! Parts of a chart, independent of the output format: [`ChartScene`] with its marks, and helpers
+//! to draw them.
 
 use crate::{
     charts::colors::{ChartColors, Color},
@@ -32,7 +33,8 @@ pub enum ChartInk {
     Well,
     /// The main data.
     Main,
-    /// Pale background of the part of an axis that belongs to a tier: `step` (0 is lowest) of `steps`.
+    /// Pale background of the part of an axis that belongs to a tier: `step` (0 is lowest) of
+    /// `steps`.
     Band {
         step: usize,
         steps: usize,

@@ -1,4 +1,5 @@
-//! Scores on one axis: each row with its value now, last time and its target, on the bands of the tiers.
+//! Scores on one axis: each row with its value now, last time and its target, on the bands of the
+//! tiers.
 
 use super::scene::{
     ChartInk, ChartMark, ChartPoint, ChartScene, TextAnchor, characters_in, clamp_share, point,
@@ -36,7 +37,8 @@ const TEXT_SIZE: f32 = 12.5;
 /// On paper this is 9 pt.
 const SMALL_SIZE: f32 = 12.0;
 const LINE_HEIGHT: f32 = 15.0;
-/// Space above and below the text of a row, together. With more than [`MANY_ROWS`] it is a third of that.
+/// Space above and below the text of a row, together. With more than [`MANY_ROWS`] it is a third of
+/// that.
 const ROW_SPACE: f32 = 9.0;
 const MANY_ROWS: usize = 7;
 /// Height of the names of the bands.
@@ -67,7 +69,8 @@ pub fn draw_scores(chart: &ScoreChart, width: f32) -> ChartScene {
     draw_tall_scores(chart, width, 0.0).0
 }
 
-/// Draws `chart` with rows of at least `min_height`, and returns the middle of each row too, for controls beside it.
+/// Draws `chart` with rows of at least `min_height`, and returns the middle of each row too, for
+/// controls beside it.
 pub fn draw_tall_scores(chart: &ScoreChart, width: f32, min_height: f32) -> (ChartScene, Vec<f32>) {
     let (mut scene, middles) = draw_rows(chart, width, min_height);
     let (legend, _) = legend_marks(chart, point(RADIUS, scene.height + 14.0));
@@ -109,7 +112,8 @@ pub fn draw_rows(chart: &ScoreChart, width: f32, min_height: f32) -> (ChartScene
     (ChartScene { title: chart.title.clone(), width, height: bottom, marks }, middles)
 }
 
-/// Draws the bands down to `bottom`. Their names stand at the top if all fit, or else the numbers of the axis.
+/// Draws the bands down to `bottom`. Their names stand at the top if all fit, or else the numbers
+/// of the axis.
 fn draw_bands(chart: &ScoreChart, columns: &Columns, bottom: f32) -> Vec<ChartMark> {
     let starts = chart.bands.iter().map(|&(share, _)| columns.x(share));
     let mut spans: Vec<_> = starts.clone().zip(starts.skip(1).chain([columns.right])).collect();
@@ -173,7 +177,8 @@ fn draw_row(row: &ScoreChartRow, lines: &[String], columns: &Columns, y: f32) ->
 
 type DrawMark = fn(ChartPoint) -> Vec<ChartMark>;
 
-/// Names the marks that the chart has, and returns the right end. A chart with only one kind needs no legend.
+/// Names the marks that the chart has, and returns the right end. A chart with only one kind needs
+/// no legend.
 fn legend_marks(chart: &ScoreChart, mut at: ChartPoint) -> (Vec<ChartMark>, f32) {
     let has_before = chart.rows.iter().any(|it| it.before.is_some());
     let has_target = chart.rows.iter().any(|it| it.target.is_some());
@@ -208,7 +213,8 @@ fn target_mark(centre: ChartPoint) -> ChartMark {
     ChartMark::Line { points: ends.into(), ink: ChartInk::Text, width: 2.5 }
 }
 
-/// Splits `text` into lines of at most `max` characters, between words where possible. Returns at least one line.
+/// Splits `text` into lines of at most `max` characters, between words where possible. Returns at
+/// least one line.
 fn wrap(text: &str, max: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for word in text.split_whitespace() {

@@ -107,7 +107,8 @@ fn point_list(points: &[ChartPoint]) -> String {
     each.join(" ")
 }
 
-/// Returns the colour as the attribute `name`, which is `fill` or `stroke`, with the opacity of a soft colour.
+/// Returns the colour as the attribute `name`, which is `fill` or `stroke`, with the opacity of a
+/// soft colour.
 fn color_attributes(name: &str, ink: ChartInk) -> String {
     let opacity = ink.opacity().map_or_else(String::new, |it| format!(" {name}-opacity=\"{it}\""));
     format!("{name}=\"{}\"{opacity}", ink.color(&PAPER))

@@ -7,10 +7,11 @@ use muster_model::snapshot::Review;
 use muster_scoring::framework::Framework;
 use muster_sync::format::request_book::{FormOutline, FormPart};
 
-/// Returns the questions to which the imported answers of `member` are limited, unless the user takes others too.
+/// Returns the questions to which the imported answers of `member` are limited, unless the user
+/// takes others too.
 ///
-/// Returns `None` for a member without questions of their own. They answer everything, or were added only so that the
-/// user can record their answers.
+/// Returns `None` for a member without questions of their own. They answer everything, or were
+/// added only so that the user can record their answers.
 pub fn expected_questions(
     review: &Review,
     framework: &Framework,
@@ -20,7 +21,8 @@ pub fn expected_questions(
     (!asked.is_empty()).then(|| asked.into_iter().map(|it| it.id.clone()).collect())
 }
 
-/// Returns the sections of `form` that have exactly the questions of `member`; none if it lacks them.
+/// Returns the sections of `form` that have exactly the questions of `member`; none if it lacks
+/// them.
 ///
 /// That is one section, except in a form that Muster 0.4 wrote.
 pub fn find_sections<'a>(

@@ -1,7 +1,7 @@
 //! The state of asking one person, computed from the notes that all facilitators share.
 //!
-//! Muster sends no mail. Asking is done once the user has opened the mail, but the state is “Asked” only when they have
-//! said that they sent it.
+//! Muster sends no mail. Asking is done once the user has opened the mail, but the state is “Asked”
+//! only when they have said that they sent it.
 
 use muster_base::{
     ids::{MemberId, ReviewId},
@@ -137,7 +137,8 @@ impl ContactStatus {
                 return;
             }
             ContactEvent::TakenBack(_) => return,
-            // A facilitator who didn't know yet may have sent a reminder. Only a new request lifts the stop.
+            // A facilitator who didn't know yet may have sent a reminder. Only a new request lifts
+            // the stop.
             ContactEvent::Sent(Letter::Reminder) | ContactEvent::Away
                 if self.state.stops_mails() =>
             {
@@ -162,7 +163,8 @@ impl ContactStatus {
         };
     }
 
-    /// Returns whether the user has yet to write to the person, and nothing came from them or their mail server.
+    /// Returns whether the user has yet to write to the person, and nothing came from them or their
+    /// mail server.
     pub fn needs_request(&self) -> bool {
         self.state.is_unsent() && self.last_written.is_none()
     }

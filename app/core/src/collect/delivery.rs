@@ -1,5 +1,5 @@
-//! The way of the user's submitted answers to a facilitator, the way of signatures, and the replies that a bundle
-//! calls for.
+//! The way of the user's submitted answers to a facilitator, the way of signatures, and the replies
+//! that a bundle calls for.
 
 use muster_base::{
     ids::{DeviceId, MemberId},
@@ -98,8 +98,8 @@ pub enum EmailOffer {
     Again,
 }
 
-/// Describes how far the user's submission in `review` has come. `None` if there is none that still has to travel, or
-/// if the user is a facilitator.
+/// Describes how far the user's submission in `review` has come. `None` if there is none that still
+/// has to travel, or if the user is a facilitator.
 pub fn describe_delivery(
     synced: &SyncedWorkspace,
     review: &Review,
@@ -159,7 +159,8 @@ pub fn describe_delivery(
     }
 }
 
-/// Describes answers that nothing is known to hold up. They are promised only once the route has proved to work.
+/// Describes answers that nothing is known to hold up. They are promised only once the route has
+/// proved to work.
 fn describe_waiting(sync: &SyncState, user: &str, facilitator: &str) -> AnswerStatus {
     let is_promised = sync.route() == Route::Working;
     let sentence = if !is_promised {
@@ -195,7 +196,8 @@ pub fn describe_drafts(workspace: &Workspace, review: &Review) -> AnswerStatus {
     AnswerStatus::new(headline.to_owned(), sentence.to_owned(), None)
 }
 
-/// Returns the reason why a running Muster is unlikely to deliver the user's answers to `facilitator`, if there is one.
+/// Returns the reason why a running Muster is unlikely to deliver the user's answers to
+/// `facilitator`, if there is one.
 fn why_stuck(
     synced: &SyncedWorkspace,
     review: &Review,
@@ -213,7 +215,8 @@ fn why_stuck(
     } else if sync.mode == NetworkMode::Off {
         tr!("delivery-no-sync", name = facilitator)
     } else if synced.move_question().is_some() {
-        // The old relay may still work, but an owner can end that without this device learning of it.
+        // The old relay may still work, but an owner can end that without this device learning of
+        // it.
         tr!("delivery-other-relay").to_owned()
     } else if let Some(restriction) = describe_closed_relay(sync) {
         restriction
@@ -249,7 +252,8 @@ fn describe_missing_background(background: BackgroundState, facilitator: &str) -
     tr!("delivery-no-background", name = facilitator)
 }
 
-/// Describes a decision or an update that the user's answers or their request to join wait for at `stage`.
+/// Describes a decision or an update that the user's answers or their request to join wait for at
+/// `stage`.
 fn describe_obstacle(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<AnswerStatus> {
     let answer = describe_join_answer(synced, stage);
     if answer.is_some() || stage == DeliveryStage::Delivered {
@@ -266,7 +270,8 @@ fn describe_obstacle(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<A
     Some(AnswerStatus::new(update.headline, sentence, Some(email)))
 }
 
-/// Describes the refusal of this device's request to join, or that a facilitator has its answers and has yet to decide.
+/// Describes the refusal of this device's request to join, or that a facilitator has its answers
+/// and has yet to decide.
 fn describe_join_answer(synced: &SyncedWorkspace, stage: DeliveryStage) -> Option<AnswerStatus> {
     let status = synced.sync.joining.as_ref()?;
     if let Some(why) = &status.refusal {
@@ -337,7 +342,8 @@ fn lacks_folder(synced: &SyncedWorkspace) -> bool {
     synced.sync_questions().iter().any(|it| matches!(it, SyncQuestion::Folder(_)))
 }
 
-/// Says what becomes of answers in the shared folder. Before its admission, a device can't tell whether they are late.
+/// Says what becomes of answers in the shared folder. Before its admission, a device can't tell
+/// whether they are late.
 fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) -> String {
     if workspace.is_provisional || review.state != ReviewState::Open {
         tr!("delivery-in-folder-late", name = facilitator)
@@ -346,7 +352,8 @@ fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) ->
     }
 }
 
-/// Counts the questions that the user can still answer after sending their answers: those left out, and those added since.
+/// Counts the questions that the user can still answer after sending their answers: those left out,
+/// and those added since.
 pub fn count_remaining(workspace: &Workspace, review: &Review) -> usize {
     let Some((framework, me)) = workspace.framework_of(review).zip(workspace.me) else { return 0 };
     let can_go_on = review.lanes.get(&me).is_some_and(|it| it.submitted.is_some())
@@ -355,7 +362,8 @@ pub fn count_remaining(workspace: &Workspace, review: &Review) -> usize {
     if can_go_on { review.progress_of(framework, me).unanswered() } else { 0 }
 }
 
-/// Says what is left to do after `facilitator` has received the answers. Questions may have been added since Send.
+/// Says what is left to do after `facilitator` has received the answers. Questions may have been
+/// added since Send.
 fn describe_remainder(workspace: &Workspace, review: &Review, facilitator: &str) -> String {
     if review.state != ReviewState::Open {
         return tr!("delivery-delivered-late", name = facilitator);
@@ -391,7 +399,8 @@ impl ResultPart {
 
 /// Describes who needs a file to get the user's [`ResultPart`] of `review`.
 ///
-/// `None` if changes travel by themselves, if there is nothing to send yet, or if a later review has begun.
+/// `None` if changes travel by themselves, if there is nothing to send yet, or if a later review
+/// has begun.
 pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Option<DeliveryNote> {
     let SyncedWorkspace { workspace, sync } = synced;
     if example::is_example(workspace) {

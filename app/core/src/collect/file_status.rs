@@ -1,5 +1,5 @@
-//! Descriptions of evidence, and of the status of an attached file: on this device, being received, or on other
-//! devices.
+//! Descriptions of evidence, and of the status of an attached file: on this device, being received,
+//! or on other devices.
 
 use std::collections::BTreeSet;
 
@@ -43,8 +43,8 @@ pub fn describe_file_status(
     FileStatusText { sentence, is_here: status == FileStatus::Here }
 }
 
-/// Names the members from whose devices the file can come: those that are online and have it, otherwise the member who
-/// attached it.
+/// Names the members from whose devices the file can come: those that are online and have it,
+/// otherwise the member who attached it.
 fn describe_holders(
     synced: &SyncedWorkspace,
     state: Option<&FileAvailability>,

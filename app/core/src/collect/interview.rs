@@ -1,4 +1,5 @@
-//! The context that an interviewer sees beside a question: its earlier rating, and other people's answers.
+//! The context that an interviewer sees beside a question: its earlier rating, and other people's
+//! answers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -58,7 +59,8 @@ impl EarlierRating {
         rating(value, reason, tr!("notes-last-decision"), tr!("notes-tag-decided"), origin)
     }
 
-    /// Returns level and note of `question` in the previous review, if that was imported with the same framework.
+    /// Returns level and note of `question` in the previous review, if that was imported with the
+    /// same framework.
     pub fn imported(
         workspace: &Workspace,
         review: &Review,

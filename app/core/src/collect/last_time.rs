@@ -6,7 +6,8 @@ use muster_base::ids::{MemberId, NodeId};
 use muster_model::snapshot::{Review, Workspace};
 use muster_scoring::answer::{AnswerRoute, AnswerValue};
 
-/// Returns the values that [`Workspace::last_answers`] offers to a guest, as a request or a form may use them.
+/// Returns the values that [`Workspace::last_answers`] offers to a guest, as a request or a form
+/// may use them.
 pub fn last_answers(
     workspace: &Workspace,
     review: &Review,
@@ -27,7 +28,8 @@ pub fn last_answers(
     values
 }
 
-/// Returns the [`last_answers`] to the questions that `member` is asked in `review`, and has said nothing about yet.
+/// Returns the [`last_answers`] to the questions that `member` is asked in `review`, and has said
+/// nothing about yet.
 pub fn unanswered_rest(
     workspace: &Workspace,
     review: &Review,

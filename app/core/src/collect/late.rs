@@ -1,7 +1,9 @@
-//! Sentences about changes that came too late to count, for the window, the command line and reports.
+//! Sentences about changes that came too late to count, for the window, the command line and
+//! reports.
 //!
-//! An answer is late if the reveal didn't include it. A *shared decision* (an agreed answer, a target or another
-//! setting) is late if the closing of the review didn't include it. Its author may learn of that only at the next sync.
+//! An answer is late if the reveal didn't include it. A *shared decision* (an agreed answer, a
+//! target or another setting) is late if the closing of the review didn't include it. Its author
+//! may learn of that only at the next sync.
 
 use std::collections::BTreeSet;
 
@@ -69,7 +71,8 @@ impl DecisionFormatter<'_> {
         }
     }
 
-    /// Describes an agreed answer, with its reason, the way it was reached and the members who disagreed.
+    /// Describes an agreed answer, with its reason, the way it was reached and the members who
+    /// disagreed.
     pub fn describe_agreement(self, question: &NodeId, agreement: &Agreement) -> String {
         let node = self.framework.node(question);
         let value = agreement.value.as_ref().zip(node);
@@ -97,8 +100,9 @@ enum LateChange {
     Setting(SettingKey),
 }
 
-/// Returns the user's changes that came too late to count: their own answers, answers that they recorded for guests,
-/// and shared decisions. Reviews that are unread in `workspace` or in `other` are left out.
+/// Returns the user's changes that came too late to count: their own answers, answers that they
+/// recorded for guests, and shared decisions. Reviews that are unread in `workspace` or in `other`
+/// are left out.
 fn own_late_changes(workspace: &Workspace, other: &Workspace) -> BTreeSet<(ReviewId, LateChange)> {
     let mut out = BTreeSet::new();
     let Some(me) = workspace.me else { return out };
@@ -126,8 +130,8 @@ fn own_late_changes(workspace: &Workspace, other: &Workspace) -> BTreeSet<(Revie
     out
 }
 
-/// Returns sentences about the user's changes that turned out to be too late between the snapshots `before` and
-/// `current`.
+/// Returns sentences about the user's changes that turned out to be too late between the snapshots
+/// `before` and `current`.
 ///
 /// There is one for each affected review, and for each invitation that admitted more
 /// people than it allows.
@@ -135,8 +139,8 @@ pub fn describe_new_late(before: &Workspace, current: &Workspace) -> Vec<String>
     let known = own_late_changes(before, current);
     let review_state =
         |workspace: &Workspace, id: &ReviewId| workspace.reviews.get(id).map(|it| it.state);
-    // If the review's state is unchanged, the user answered knowing of the reveal, and the page has already said that
-    // the answer doesn't count.
+    // If the review's state is unchanged, the user answered knowing of the reveal, and the page has
+    // already said that the answer doesn't count.
     let was_announced = |(review, change): &(ReviewId, LateChange)| {
         matches!(change, LateChange::Answer(..))
             && review_state(before, review) == review_state(current, review)
@@ -184,7 +188,8 @@ pub fn describe_remedy(workspace: &Workspace, review: &Review, member: MemberId)
     })
 }
 
-/// Returns a sentence for each other member whose late answers the user can accept in `current`, and couldn't `before`.
+/// Returns a sentence for each other member whose late answers the user can accept in `current`,
+/// and couldn't `before`.
 pub fn new_late_submissions(before: &Workspace, current: &Workspace) -> Vec<String> {
     let mut sentences = Vec::new();
     for review in current.reviews.values().filter(|it| it.can_be_amended()) {
@@ -241,8 +246,8 @@ pub fn late_decisions(workspace: &Workspace, review: &Review) -> Vec<String> {
     review.dossier.late.iter().map(|it| formatter.describe_late(it)).collect()
 }
 
-/// Offers the user's answers that were sent too late for the previous review or not at all, for the questions that are
-/// still open in `review`. Returns the sentence and the intent.
+/// Offers the user's answers that were sent too late for the previous review or not at all, for the
+/// questions that are still open in `review`. Returns the sentence and the intent.
 pub fn offer_late_answers(
     workspace: &Workspace,
     review: &Review,

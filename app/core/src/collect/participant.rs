@@ -1,4 +1,5 @@
-//! The people of a review, each with their stage. Collect shows them, and the next step follows from them.
+//! The people of a review, each with their stage. Collect shows them, and the next step follows
+//! from them.
 
 use muster_base::{
     ids::{InviteId, MemberId},
@@ -79,10 +80,11 @@ pub struct Participant {
     pub contact: ContactStatus,
     /// Whether a line of their reply has to be checked.
     pub has_unclear_line: bool,
-    /// Whether they used Muster in the workspace that this one continues, and aren't invited to this one yet.
+    /// Whether they used Muster in the workspace that this one continues, and aren't invited to
+    /// this one yet.
     pub needs_invitation: bool,
-    /// Whether the user leads the review and has answered every question, but hasn't sent the answers. Respondents send
-    /// on Answer, which tells them how their answers reach a facilitator.
+    /// Whether the user leads the review and has answered every question, but hasn't sent the
+    /// answers. Respondents send on Answer, which tells them how their answers reach a facilitator.
     pub is_ready_to_send: bool,
 }
 
@@ -144,7 +146,8 @@ impl InvitationHandout {
         for other in synced.workspace.invites.values() {
             let is_repeat =
                 other.repeats(invite) || (other.member.is_some() && other.member == invite.member);
-            // A used, withdrawn or expired invitation is of no use to its recipient, so the new one has to be sent.
+            // A used, withdrawn or expired invitation is of no use to its recipient, so the new one
+            // has to be sent.
             let is_as_good = other.is_open() && other.expires >= invite.expires;
             if other.id == invite.id || (is_repeat && is_as_good) {
                 furthest = furthest.max(match synced.sync.handouts.invitations.get(&other.id) {
@@ -189,7 +192,8 @@ impl<'a> Roll<'a> {
         }
     }
 
-    /// Returns the members in the order of joining, then the invited people. Former members are listed if they took part.
+    /// Returns the members in the order of joining, then the invited people. Former members are
+    /// listed if they took part.
     pub fn participants(&self) -> Vec<Participant> {
         let Self { workspace, review, .. } = *self;
         let mut all = Vec::new();
@@ -213,7 +217,8 @@ impl<'a> Roll<'a> {
         all
     }
 
-    /// Returns whether the end of collecting should wait for `person`. A guest who has replied may leave questions out.
+    /// Returns whether the end of collecting should wait for `person`. A guest who has replied may
+    /// leave questions out.
     pub fn awaits(&self, person: &Participant) -> bool {
         let is_expected = match person.member {
             Some(member) => person.route.is_none() || self.awaited.contains(&member),
@@ -222,7 +227,8 @@ impl<'a> Roll<'a> {
         !person.is_me && person.stage.is_missing() && is_expected
     }
 
-    /// Returns whether people can still be asked. After the end of collecting, that is shown only to those who ask.
+    /// Returns whether people can still be asked. After the end of collecting, that is shown only
+    /// to those who ask.
     pub fn is_asking(&self) -> bool {
         self.is_collecting() || self.may(Permission::Ask(self.review.id))
     }
@@ -355,7 +361,8 @@ impl<'a> Roll<'a> {
         lane.is_some_and(|lane| lane.answers.values().any(|it| it.now.answer.is_some()))
     }
 
-    /// Returns whether a colleague with Muster may not know of a later review: no invitation or mail led them to it.
+    /// Returns whether a colleague with Muster may not know of a later review: no invitation or
+    /// mail led them to it.
     fn needs_telling(&self, member: &Member, person: &Participant) -> bool {
         let Self { workspace, review, .. } = *self;
         let lane = review.lanes.get(&member.id).filter(|it| workspace.shows_progress(review, it));
@@ -470,7 +477,8 @@ impl<'a> Roll<'a> {
     }
 }
 
-/// Returns the way that was chosen for a guest, or else the one by which they answered or were asked.
+/// Returns the way that was chosen for a guest, or else the one by which they answered or were
+/// asked.
 pub fn guest_route(synced: &SyncedWorkspace, review: &Review, guest: MemberId) -> AnswerRoute {
     let log = &synced.sync.contact_log;
     let mut answers = review.lanes.get(&guest).into_iter().flat_map(|it| it.answers.values());

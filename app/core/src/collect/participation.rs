@@ -11,8 +11,8 @@ use muster_sync::format::request_book::{Letter, RequestBook};
 
 use super::contact::ContactStatus;
 
-/// Returns the members who were asked `question` in `review` and gave no answer that counts, as far as this device
-/// knows. In a review without assignments, all members who may answer are asked.
+/// Returns the members who were asked `question` in `review` and gave no answer that counts, as far
+/// as this device knows. In a review without assignments, all members who may answer are asked.
 pub fn without_answer<'a>(
     workspace: &'a Workspace,
     review: &Review,
@@ -76,8 +76,8 @@ impl MissingRespondent<'_> {
     }
 }
 
-/// Returns the members who still have required questions to answer in `review`, in the order of joining. Their open
-/// questions are asked too.
+/// Returns the members who still have required questions to answer in `review`, in the order of
+/// joining. Their open questions are asked too.
 pub fn missing<'a>(
     workspace: &'a Workspace,
     review: &Review,
@@ -106,7 +106,8 @@ pub fn missing<'a>(
     members.into_iter().filter_map(unanswered).collect()
 }
 
-/// Returns whether `member` has submitted. A guest whose answers were all taken back, as by undoing an import, hasn't.
+/// Returns whether `member` has submitted. A guest whose answers were all taken back, as by undoing
+/// an import, hasn't.
 pub fn has_submission(workspace: &Workspace, review: &Review, member: &Member) -> bool {
     let Some(lane) = review.lanes.get(&member.id) else { return false };
     let is_emptied = member.guest
@@ -115,8 +116,8 @@ pub fn has_submission(workspace: &Workspace, review: &Review, member: &Member) -
     lane.submitted.is_some() && !is_emptied
 }
 
-/// Returns the unclear lines about questions of `review` that wait for a facilitator. An answer that was given since has
-/// settled its line.
+/// Returns the unclear lines about questions of `review` that wait for a facilitator. An answer
+/// that was given since has settled its line.
 pub fn waiting_lines<'a>(
     workspace: &'a Workspace,
     review: &'a Review,

@@ -1,6 +1,8 @@
-//! Items with conflicting values: the values, their authors, and the reason why the user can't choose.
+//! Items with conflicting values: the values, their authors, and the reason why the user can't
+//! choose.
 //!
-//! An *item* here is one person's answer, an agreed answer, or any other value that facilitators share.
+//! An *item* here is one person's answer, an agreed answer, or any other value that facilitators
+//! share.
 
 mod shared;
 

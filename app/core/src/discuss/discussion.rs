@@ -85,8 +85,8 @@ pub fn agreement_state(
     }
 }
 
-/// Returns the questions for the group to decide, the most important first: those with a [`Stake`], then others whose
-/// agreed answer is outdated or conflicting.
+/// Returns the questions for the group to decide, the most important first: those with a [`Stake`],
+/// then others whose agreed answer is outdated or conflicting.
 pub fn agenda<'a>(workspace: &Workspace, review: &'a Review) -> Vec<(&'a NodeId, AgreementState)> {
     muster_base::work::count(|it| &it.agendas);
     let mut all: Vec<_> = workspace
@@ -111,8 +111,8 @@ pub fn count_undecided(workspace: &Workspace, review: &Review) -> usize {
     agenda(workspace, review).iter().filter(|(_, state)| state.is_pending()).count()
 }
 
-/// Returns the kind of decision if `dissenters` of those who take part in `review` still disagree. Without a majority,
-/// and after interviews, it is the facilitator's.
+/// Returns the kind of decision if `dissenters` of those who take part in `review` still disagree.
+/// Without a majority, and after interviews, it is the facilitator's.
 pub fn decision_with_dissent(review: &Review, question: &NodeId, dissenters: usize) -> Decision {
     match dissenters {
         _ if is_from_interviews(review, question) => Decision::Facilitator,
@@ -132,7 +132,8 @@ fn is_from_interviews(review: &Review, question: &NodeId) -> bool {
             .all(|answer| answer.recording.is_some_and(|it| it.route == AnswerRoute::Interview))
 }
 
-/// Says why `question` is on the agenda. It isn't called unanswered while its answers may wait to be accepted.
+/// Says why `question` is on the agenda. It isn't called unanswered while its answers may wait to
+/// be accepted.
 pub fn describe_reason(
     workspace: &Workspace,
     review: &Review,
@@ -189,7 +190,8 @@ pub fn describe_judgement(
     Some(tr!("agree-is-judgement"))
 }
 
-/// Words of a respondent that the facilitator should read before deciding on findings. They never have a name.
+/// Words of a respondent that the facilitator should read before deciding on findings. They never
+/// have a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Concern<'a> {
     /// The question of a finding, for a note on it; `None` for an answer to the closing question.
@@ -197,8 +199,9 @@ pub struct Concern<'a> {
     pub text: &'a str,
 }
 
-/// Returns the answers to the closing question, and then colleagues' notes on the questions of open findings. People who
-/// agree on a gap never meet its question in Discuss. Only facilitators get them.
+/// Returns the answers to the closing question, and then colleagues' notes on the questions of open
+/// findings. People who agree on a gap never meet its question in Discuss. Only facilitators get
+/// them.
 pub fn concerns<'a>(workspace: &Workspace, review: &'a Review) -> Vec<Concern<'a>> {
     let Some(framework) = workspace.framework_of(review).filter(|_| workspace.is_facilitating())
     else {
@@ -239,8 +242,8 @@ pub fn concerns<'a>(workspace: &Workspace, review: &'a Review) -> Vec<Concern<'a
     concerns
 }
 
-/// Returns an intent for each person who could be asked the unrated `question`. It includes the other unrated questions of
-/// its dimension, so that one email asks them all.
+/// Returns an intent for each person who could be asked the unrated `question`. It includes the
+/// other unrated questions of its dimension, so that one email asks them all.
 pub fn others_to_ask(
     workspace: &Workspace,
     framework: &Framework,
@@ -286,7 +289,8 @@ pub fn describe_unlisted(workspace: &Workspace, review: &Review) -> String {
     }
 }
 
-/// Returns sentences about the answers to a question: their number, median and range, and those without a level.
+/// Returns sentences about the answers to a question: their number, median and range, and those
+/// without a level.
 pub fn describe_disagreement(
     framework: &Framework,
     question: &Node,

@@ -2,7 +2,8 @@
 
 use std::path::Path;
 
-/// Beginning of each extension. Without it, the extensions belong to other programs too: macOS and Git use `.bundle`.
+/// Beginning of each extension. Without it, the extensions belong to other programs too: macOS and
+/// Git use `.bundle`.
 const PREFIX: &str = "muster-";
 
 /// A kind of file that only Muster reads.
@@ -17,8 +18,8 @@ pub enum FileKind {
 }
 
 impl FileKind {
-    /// Returns the kind that the extension of `path` names. Case and the prefix don't matter, so a file that the user
-    /// named `ben.ticket` is a ticket too.
+    /// Returns the kind that the extension of `path` names. Case and the prefix don't matter, so a
+    /// file that the user named `ben.ticket` is a ticket too.
     pub fn of(path: &Path) -> Option<Self> {
         let found = path.extension()?.to_str()?.to_lowercase();
         let all = [Self::Ticket, Self::Request, Self::Bundle];
@@ -47,8 +48,8 @@ impl FileKind {
     }
 }
 
-/// Returns a file name that is valid on every system, such as `northwind-report-2026-h2.pdf`. The `parts` should name the
-/// organisation or the recipient.
+/// Returns a file name that is valid on every system, such as `northwind-report-2026-h2.pdf`. The
+/// `parts` should name the organisation or the recipient.
 pub fn client_file_name(parts: &[&str], extension: &str) -> String {
     /// Maximum length of a part, in bytes. Four parts stay within the limit of file systems.
     const MAX_PART: usize = 50;

@@ -1,4 +1,5 @@
-//! Importing a table of another tool: as an earlier review, or as answers and actions of the current one.
+//! Importing a table of another tool: as an earlier review, or as answers and actions of the
+//! current one.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -22,8 +23,8 @@ pub struct ImportTable {
     pub review: ImportReview,
 }
 
-/// Records the answers of a table in [its running review](TableImport::running_review), and adds its new people as
-/// guests and its actions to the plan. All of it is written, or nothing.
+/// Records the answers of a table in [its running review](TableImport::running_review), and adds
+/// its new people as guests and its actions to the plan. All of it is written, or nothing.
 #[derive(Debug)]
 pub struct RecordTable {
     pub table: Arc<TableImport>,

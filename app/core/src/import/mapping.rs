@@ -1,4 +1,5 @@
-//! A table while it is imported: its cells as Muster reads them, and every choice that the user has about it.
+//! A table while it is imported: its cells as Muster reads them, and every choice that the user has
+//! about it.
 //!
 //! The window and the command line both draw a [`MappingView`].
 
@@ -9,7 +10,8 @@ use crate::{import::table_import::TableChoice, text::i18n::tr, use_case::DoubtKi
 pub struct MappingView {
     /// Name of the file, and how much of it is understood.
     pub subtitle: String,
-    /// A choice between a few short options beside the title, such as “People are in columns | rows”.
+    /// A choice between a few short options beside the title, such as “People are in columns |
+    /// rows”.
     pub switch: Option<Selector>,
     /// Choices about the whole table, such as the tab, the row of headings and the scale.
     pub settings: Vec<Selector>,
@@ -19,7 +21,8 @@ pub struct MappingView {
     pub columns: Vec<Selector>,
     /// The rows below the headings.
     pub rows: Vec<MappedRow>,
-    /// Each person with the number of their new answers, if the table is a form that needs no mapping.
+    /// Each person with the number of their new answers, if the table is a form that needs no
+    /// mapping.
     pub responses: Option<Vec<FormResponse>>,
     pub words: Vec<WordGroup>,
     /// The most urgent first.

@@ -1,4 +1,5 @@
-//! The levels that the user chose for the words of tables, remembered in the data directory for each framework.
+//! The levels that the user chose for the words of tables, remembered in the data directory for
+//! each framework.
 
 use std::{
     collections::BTreeMap,

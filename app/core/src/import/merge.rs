@@ -1,9 +1,11 @@
 //! The rule by which an imported row changes an answer or an action, whichever way it arrives.
 //!
-//! - A value in the file is taken or listed. It is listed if the stored one may be newer, and the user can still take it.
+//! - A value in the file is taken or listed. It is listed if the stored one may be newer, and the
+//!   user can still take it.
 //! - A level that Muster filled in from last time never replaces a change that came another way.
 //! - A part that the file lacks changes nothing.
-//! - An empty cell removes only a text that its sender has seen: it was exported, or came the same way.
+//! - An empty cell removes only a text that its sender has seen: it was exported, or came the same
+//!   way.
 
 use muster_base::{
     ids::{MemberId, NodeId},
@@ -54,8 +56,8 @@ fn merge<T: PartialEq>(
     }
 }
 
-/// Merges one field of an action. A plan's rows have no date, so a value counts as older if the action had it before,
-/// or if it changes the status of a closed action.
+/// Merges one field of an action. A plan's rows have no date, so a value counts as older if the
+/// action had it before, or if it changes the status of a closed action.
 pub(super) fn merge_field(
     action: &Action,
     entry: &ActionEntry,
@@ -67,7 +69,8 @@ pub(super) fn merge_field(
     })
 }
 
-/// Returns the first day whose answers count for `review` unasked; `None` for the first review of a series.
+/// Returns the first day whose answers count for `review` unasked; `None` for the first review of a
+/// series.
 pub fn first_day(workspace: &Workspace, review: &Review) -> Option<Date> {
     workspace.review_before(review).map(|_| local_time::local_day(review.opened))
 }
@@ -149,7 +152,8 @@ impl AnswerImport<'_> {
         Some(&self.review.lanes.get(&self.member?)?.answers.get(question)?.now)
     }
 
-    /// Returns whether `stored` came from this very reply, and has lost its words to an erasure since.
+    /// Returns whether `stored` came from this very reply, and has lost its words to an erasure
+    /// since.
     fn restores_erased_words(&self, stored: &Answer, after: &Answer) -> bool {
         self.sent.is_some()
             && stored.recording.is_some_and(|it| it.sent == self.sent)

@@ -1,4 +1,5 @@
-//! Opening any file: finds out what it holds, so that the front end can pass it to the right use case.
+//! Opening any file: finds out what it holds, so that the front end can pass it to the right use
+//! case.
 
 use std::{
     fs,
@@ -37,8 +38,8 @@ pub enum OpenedFile {
 }
 
 impl OpenedFile {
-    /// Recognises Muster's own files by their first bytes, whatever their name. All others go by their extension, and so
-    /// does a damaged one, whose reader then says what is wrong with it.
+    /// Recognises Muster's own files by their first bytes, whatever their name. All others go by
+    /// their extension, and so does a damaged one, whose reader then says what is wrong with it.
     pub fn recognise(path: &Path) -> Self {
         if let Some(folder) = find_backup(path) {
             return Self::Backup(folder.to_owned());

@@ -71,7 +71,8 @@ pub enum TableUse {
 pub struct TableContext {
     /// Without one, a table can only give questions.
     pub workspace: Option<Arc<Workspace>>,
-    /// The assessment whose plan gets actions, and which an earlier review joins if the framework fits.
+    /// The assessment whose plan gets actions, and which an earlier review joins if the framework
+    /// fits.
     pub assessment: Option<AssessmentId>,
     /// It has the addresses by which people are matched.
     pub requests: Option<Arc<RequestBook>>,
@@ -104,7 +105,8 @@ pub struct TableImport {
     /// Doubts that the user has answered.
     settled: BTreeSet<TableDoubt>,
     purpose: TableUse,
-    /// The columns in the order in which they are shown. It stays while the user changes their meanings.
+    /// The columns in the order in which they are shown. It stays while the user changes their
+    /// meanings.
     order: Vec<usize>,
     /// The framework that the table's own questions give, or their problems.
     pub own: Option<Result<Arc<OwnQuestions>, ImportError>>,
@@ -116,7 +118,8 @@ pub struct TableImport {
     pub plan_changes: Result<Arc<PlanChanges>, String>,
     /// The user's decision on recorded answers that differ from the table.
     replaces: Option<bool>,
-    /// Whether guests keep last time's answers to the questions that they left out, unless the form lets them say so.
+    /// Whether guests keep last time's answers to the questions that they left out, unless the form
+    /// lets them say so.
     keeps_rest: bool,
     /// Whether the user leaves out the questions that the table lacks.
     is_narrowed: bool,
@@ -173,8 +176,8 @@ impl TableContext {
 }
 
 impl TableImport {
-    /// Reads a file for the one of `frameworks` that it fits best, the first of equals. Without a `purpose`, its content
-    /// decides that.
+    /// Reads a file for the one of `frameworks` that it fits best, the first of equals. Without a
+    /// `purpose`, its content decides that.
     ///
     /// # Errors
     ///
@@ -290,7 +293,8 @@ impl TableImport {
         };
     }
 
-    /// Returns whether the plans of `workspace` differ from those with which the table's actions were compared.
+    /// Returns whether the plans of `workspace` differ from those with which the table's actions
+    /// were compared.
     pub fn is_behind(&self, workspace: &Workspace) -> bool {
         !self.reading.actions.is_empty()
             && self.context.workspace.as_ref().is_some_and(|it| it.plans != workspace.plans)
@@ -364,8 +368,8 @@ impl TableImport {
         Some(ChangeActions { assessment: self.assessment()?, review: self.context.review, entries })
     }
 
-    /// Returns the frameworks to try for an earlier review: that of `preferred`, the workspace's others, those
-    /// that were imported into the `library` folders, the shipped ones.
+    /// Returns the frameworks to try for an earlier review: that of `preferred`, the workspace's
+    /// others, those that were imported into the `library` folders, the shipped ones.
     pub fn frameworks(
         workspace: &Workspace,
         preferred: Option<AssessmentId>,

@@ -16,12 +16,14 @@ use muster_sync::node::state::{SyncedWorkspace, delivery::DeliveryStage};
 use super::{is_awaited, screen::Screen};
 use crate::setup::folder;
 
-/// Returns whether the organisation's menu offers the user's devices and opening a file. Facilitators have both on Collect.
+/// Returns whether the organisation's menu offers the user's devices and opening a file.
+/// Facilitators have both on Collect.
 pub fn has_devices_in_menu(workspace: &Workspace) -> bool {
     !workspace.is_facilitating()
 }
 
-/// Returns the review that is shown after the user has opened a sync file. A facilitator stays where they are.
+/// Returns the review that is shown after the user has opened a sync file. A facilitator stays
+/// where they are.
 pub fn review_after_sync_file(workspace: &Workspace) -> Option<&Review> {
     if workspace.is_facilitating() {
         return None;
@@ -29,7 +31,8 @@ pub fn review_after_sync_file(workspace: &Workspace) -> Option<&Review> {
     workspace.current_review().map(AsRef::as_ref)
 }
 
-/// Returns whether the user is told how many changes a sync file had. A respondent has no use for that count.
+/// Returns whether the user is told how many changes a sync file had. A respondent has no use for
+/// that count.
 pub fn shows_count_of_changes(workspace: &Workspace) -> bool {
     workspace.is_facilitating()
 }
@@ -43,7 +46,8 @@ pub fn shows_progress_of(workspace: &Workspace, review: &Review, member: MemberI
     }
 }
 
-/// Returns the remark on Collect about devices that lack the current key. Only a facilitator can act on it.
+/// Returns the remark on Collect about devices that lack the current key. Only a facilitator can
+/// act on it.
 pub fn remark_on_keys(synced: &SyncedWorkspace) -> Option<String> {
     if !synced.workspace.is_facilitating() {
         return None;
@@ -64,8 +68,8 @@ pub fn shows_needed_update(synced: &SyncedWorkspace, review: &Review, screen: Sc
     screen.needs_workspace() && !(screen == Screen::Answer && is_waiting)
 }
 
-/// Returns whether a respondent gets the page of changes in place of single questions. They do while they are asked, if
-/// their `last` answers cover most of the `required` questions.
+/// Returns whether a respondent gets the page of changes in place of single questions. They do
+/// while they are asked, if their `last` answers cover most of the `required` questions.
 pub fn shows_changes(
     workspace: &Workspace,
     review: &Review,

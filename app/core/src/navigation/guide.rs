@@ -45,7 +45,8 @@ pub struct GuideBody {
     pub below: &'static str,
 }
 
-/// Returns the files of a guide in the language `$locale`. A guide that is `text_only` has no picture.
+/// Returns the files of a guide in the language `$locale`. A guide that is `text_only` has no
+/// picture.
 macro_rules! guide_files {
     ($locale:expr, $name:literal) => {{
         let pictures: [&[u8]; Locale::COUNT] =

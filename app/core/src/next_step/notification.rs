@@ -1,6 +1,8 @@
-//! The four cases in which the background process tells the user that a step waits, and the time for which it is needed.
+//! The four cases in which the background process tells the user that a step waits, and the time
+//! for which it is needed.
 //!
-//! **Invariant:** a notification names no organisation, person, answer or result, because a locked screen may show it.
+//! **Invariant:** a notification names no organisation, person, answer or result, because a locked
+//! screen may show it.
 
 use std::io;
 
@@ -30,7 +32,8 @@ use crate::{
     text::i18n::tr,
 };
 
-/// Days after a due date for which sync goes on. They cover the last reminder, and a laptop that is off on that day.
+/// Days after a due date for which sync goes on. They cover the last reminder, and a laptop that is
+/// off on that day.
 const DAYS_AFTER_DUE: i64 = 7;
 
 /// Something that the user should know without opening the window.
@@ -79,7 +82,8 @@ impl Notification {
         all.map(|(review, reason)| Self { workspace: workspace.id, review, reason }).collect()
     }
 
-    /// Returns a line that identifies its case within the workspace, and gives nothing away. Each case is shown once.
+    /// Returns a line that identifies its case within the workspace, and gives nothing away. Each
+    /// case is shown once.
     pub fn key(&self) -> String {
         // The numbers are stored, so they never change.
         let (case, detail) = match &self.reason {
@@ -98,7 +102,8 @@ impl Notification {
         blake3::hash(text.as_bytes()).to_string()
     }
 
-    /// Returns whether it takes back a promise. Unlike news, that is said even if a window may have shown it.
+    /// Returns whether it takes back a promise. Unlike news, that is said even if a window may have
+    /// shown it.
     pub fn is_failure(&self) -> bool {
         matches!(
             self.reason,
@@ -135,7 +140,8 @@ impl Notification {
     }
 }
 
-/// Keeps `background` on duty until after the last due date of an open review, and while the user's answers to one wait.
+/// Keeps `background` on duty until after the last due date of an open review, and while the user's
+/// answers to one wait.
 pub fn extend_duty(background: &BackgroundSync, node_state: &NodeState) -> io::Result<()> {
     // A workspace that isn't open yet may be the one with the latest date.
     if node_state.loading_count > 0 || node_state.unopened.iter().any(|it| it.needs_keychain) {
@@ -181,7 +187,8 @@ fn find_reason(situation: Situation<'_>, review: &Review) -> Option<Notification
     is_news.then_some(NotificationReason::Questions)
 }
 
-/// Returns the time at which the user sent answers that have waited too long, and that only an email will deliver.
+/// Returns the time at which the user sent answers that have waited too long, and that only an
+/// email will deliver.
 fn find_stuck_answers(situation: Situation<'_>, review: &Review) -> Option<Timestamp> {
     let Situation { synced, background, now } = situation;
     let status = delivery::describe_delivery(synced, review, background, now)?;
@@ -194,7 +201,8 @@ fn find_stuck_answers(situation: Situation<'_>, review: &Review) -> Option<Times
 fn is_admission_stuck(situation: Situation<'_>) -> bool {
     let Situation { synced, now, .. } = situation;
     let Some(status) = &synced.sync.joining else { return false };
-    // Answers carry the request with them, and an invitation with questions needs no admission before they are sent.
+    // Answers carry the request with them, and an invitation with questions needs no admission
+    // before they are sent.
     let has_questions = !synced.workspace.reviews.is_empty();
     !has_questions && !status.is_listed && delivery::has_waited_too_long(status.since, now)
 }

@@ -59,7 +59,8 @@ impl KnownPeople {
         Self(members.chain(invited.map(|it| contact(&it.name, None))).chain([user]).collect())
     }
 
-    /// Returns whether `person` is one of them. Addresses decide where both are known, and else the names.
+    /// Returns whether `person` is one of them. Addresses decide where both are known, and else the
+    /// names.
     pub fn contains(&self, person: &Contact) -> bool {
         let address = person.address.trim();
         self.0.iter().any(|it| {
@@ -71,8 +72,8 @@ impl KnownPeople {
         })
     }
 
-    /// Leaves the known people out of `listed`, and shares out the questions among the others. A person without a
-    /// share gets none.
+    /// Leaves the known people out of `listed`, and shares out the questions among the others. A
+    /// person without a share gets none.
     pub fn share_among_new<'a>(
         &self,
         workspace: &Workspace,
@@ -94,7 +95,8 @@ impl KnownPeople {
         (people, workspace.share_out(review, &shares, own_share))
     }
 
-    /// Refuses new `people` if there are none, or if a name occurs twice or is a known person's. The error has all such names.
+    /// Refuses new `people` if there are none, or if a name occurs twice or is a known person's.
+    /// The error has all such names.
     pub fn check_names(&self, people: &[Contact]) -> Result<(), CaseError> {
         let mut taken: Vec<&str> =
             self.0.iter().map(|it| it.name.as_str()).filter(|it| !it.is_empty()).collect();
@@ -133,7 +135,8 @@ pub struct GuestsAdded {
 }
 
 impl AddPeople {
-    /// Adds `guests`. `renames` replace the placeholders of the first start, which the guests would otherwise read.
+    /// Adds `guests`. `renames` replace the placeholders of the first start, which the guests would
+    /// otherwise read.
     pub fn new(workspace: &Workspace, guests: AddGuests, renames: Vec<Rename>) -> Self {
         let took_part = |member: MemberId| {
             workspace.reviews.values().any(|earlier| {

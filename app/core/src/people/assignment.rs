@@ -31,7 +31,8 @@ use crate::{
 /// Largest number of dimensions or questions that a sentence names.
 const MAX_NAMED: usize = 5;
 
-/// Names an assignment by its dimensions: `Staffing, Processes (4 questions)`. Questions from all over are counted.
+/// Names an assignment by its dimensions: `Staffing, Processes (4 questions)`. Questions from all
+/// over are counted.
 fn describe(framework: &Framework, nodes: &BTreeSet<NodeId>) -> String {
     let questions = framework.assigned_questions(nodes);
     if questions.is_empty() {
@@ -82,7 +83,8 @@ pub fn offered_areas(framework: &Framework, review: &Review) -> Vec<Area> {
     areas
 }
 
-/// Returns whether the user still has to choose the questions of a person with `share`, given the [`offered_areas`].
+/// Returns whether the user still has to choose the questions of a person with `share`, given the
+/// [`offered_areas`].
 pub fn is_share_open(share: Option<&Share>, offered: &[Area]) -> bool {
     match share {
         None => true,
@@ -91,7 +93,8 @@ pub fn is_share_open(share: Option<&Share>, offered: &[Area]) -> bool {
     }
 }
 
-/// Returns the shares beside the areas with their names: each dimension from which `review` asks something, and all questions.
+/// Returns the shares beside the areas with their names: each dimension from which `review` asks
+/// something, and all questions.
 pub fn further_shares(framework: &Framework, review: &Review) -> Vec<(Share, String)> {
     let dimensions = framework.dimensions();
     let mut shares = Vec::new();
@@ -166,7 +169,8 @@ pub fn workload(framework: &Framework, review: &Review, nodes: &BTreeSet<NodeId>
     )
 }
 
-/// Counts the required questions that `baselines` would select, without those that `settings` leave out.
+/// Counts the required questions that `baselines` would select, without those that `settings` leave
+/// out.
 pub fn count_selected(
     framework: &Framework,
     settings: Option<&ReviewSettings>,
@@ -178,7 +182,8 @@ pub fn count_selected(
     required_questions(framework, &asked).len()
 }
 
-/// Returns the nodes that a person with `assigned` answers. In a review without assignments these are all dimensions.
+/// Returns the nodes that a person with `assigned` answers. In a review without assignments these
+/// are all dimensions.
 pub fn effective_nodes<'a>(
     framework: &Framework,
     review: &Review,
@@ -196,8 +201,8 @@ pub fn nodes_of(framework: &Framework, review: &Review, member: MemberId) -> BTr
     effective_nodes(framework, review, review.assignments.get(&member).into_iter().flatten())
 }
 
-/// In a review without assignments every member is asked everything. Returns the intents that write that down, because
-/// the first assignment would otherwise leave the others without questions.
+/// In a review without assignments every member is asked everything. Returns the intents that write
+/// that down, because the first assignment would otherwise leave the others without questions.
 pub fn make_explicit(workspace: &Workspace, framework: &Framework, review: &Review) -> Vec<Assign> {
     if !review.assignments.is_empty() {
         return Vec::new();
@@ -223,7 +228,8 @@ pub fn replace(
     intents
 }
 
-/// Returns the required questions that exactly so many `people` have, including those who are invited.
+/// Returns the required questions that exactly so many `people` have, including those who are
+/// invited.
 pub fn questions_with(
     workspace: &Workspace,
     framework: &Framework,
@@ -246,7 +252,8 @@ pub fn questions_with(
     ids.filter(|it| counts.get(it).copied().unwrap_or(0) == people).cloned().collect()
 }
 
-/// Names `questions` for a sentence: by their dimensions where these are complete, and else by their titles.
+/// Names `questions` for a sentence: by their dimensions where these are complete, and else by
+/// their titles.
 pub fn name_questions(framework: &Framework, review: &Review, questions: &[NodeId]) -> String {
     let mut whole = Vec::new();
     let mut single = Vec::new();

@@ -1,7 +1,7 @@
 //! The members' devices, and whether they agree with this one.
 //!
-//! **Invariant:** another device counts only by its own report. It has the same result only if its latest receipt
-//! names the fingerprint that this device shows now.
+//! **Invariant:** another device counts only by its own report. It has the same result only if its
+//! latest receipt names the fingerprint that this device shows now.
 
 use muster_base::{
     ids::{DeviceId, MemberId},
@@ -24,7 +24,8 @@ use crate::{
 /// The devices of all current members, compared with this one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DeviceAgreement {
-    /// The fingerprint that is compared. There is none while answers are secret; the changes are compared instead.
+    /// The fingerprint that is compared. There is none while answers are secret; the changes are
+    /// compared instead.
     pub fingerprint: Option<String>,
     /// This device, then the others in the order in which their members joined.
     pub devices: Vec<ComparedDevice>,
@@ -42,7 +43,8 @@ pub struct ComparedDevice {
     pub route: DeviceRoute,
     /// Time of its last report; null for this device and for connected ones.
     pub last_seen: Option<Timestamp>,
-    /// Whether it has the same result or, without a fingerprint, all known changes and the attachments that it can open.
+    /// Whether it has the same result or, without a fingerprint, all known changes and the
+    /// attachments that it can open.
     pub agrees: bool,
     #[serde(skip)]
     lacks_files: bool,
@@ -98,14 +100,16 @@ impl DeviceRoute {
 }
 
 impl DeviceAgreement {
-    /// Compares the devices on `review`. `None` if there is no other device, or this one isn't a member's.
+    /// Compares the devices on `review`. `None` if there is no other device, or this one isn't a
+    /// member's.
     pub fn new(synced: &SyncedWorkspace, review: Option<&Review>, now: Timestamp) -> Option<Self> {
         let SyncedWorkspace { workspace, sync } = synced;
         let is_removed = workspace.device_exit.is_some() || synced.removal_reporter().is_some();
         if is_removed || workspace.is_provisional || workspace.me.is_none() {
             return None;
         }
-        // Other devices haven't computed a review that is unread there, so only their envelopes can be compared.
+        // Other devices haven't computed a review that is unread there, so only their envelopes can
+        // be compared.
         let recent = review.filter(|it| !workspace.may_be_unread(it));
         let result = recent.and_then(|it| Some((it.id, it.shared_fingerprint()?)));
         // Every version shows a finished result as it was signed.
@@ -190,7 +194,8 @@ impl DeviceAgreement {
     }
 }
 
-/// Returns whether a device of `member` is connected to this one. The user is online while their network runs.
+/// Returns whether a device of `member` is connected to this one. The user is online while their
+/// network runs.
 pub fn is_online(synced: &SyncedWorkspace, member: &Member) -> bool {
     if synced.workspace.me == Some(member.id) {
         synced.sync.address.is_some()

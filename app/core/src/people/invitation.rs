@@ -19,13 +19,15 @@ pub struct InvitationCard {
     pub headline: String,
     /// The organisation.
     pub origin: String,
-    /// The number of questions, their time and the due date; `None` if there are no questions before the admission.
+    /// The number of questions, their time and the due date; `None` if there are no questions
+    /// before the admission.
     pub workload: Option<String>,
     /// Two sentences about the readers of the answers; may be empty.
     pub promise: String,
     /// The same in full.
     pub full_promise: String,
-    /// Sentences about questions that open later, and about the relay and the folder that joining uses; may be empty.
+    /// Sentences about questions that open later, and about the relay and the folder that joining
+    /// uses; may be empty.
     pub ways: String,
 }
 
@@ -77,7 +79,8 @@ fn describe_workload(asked: &Questionnaire) -> Option<String> {
     Some(format!("{}{}", Workload::new(&framework, &questions), due.unwrap_or_default()))
 }
 
-/// Says when the questions open, if `ticket` names an edition of a framework that this version doesn't ship.
+/// Says when the questions open, if `ticket` names an edition of a framework that this version
+/// doesn't ship.
 pub fn describe_other_edition(ticket: &Ticket) -> Option<String> {
     let is_shipped = matches!(ticket.questionnaire.as_ref()?.pack, PackSource::Shipped(_));
     (is_shipped && ticket.answerable_questionnaire().is_none())
@@ -95,14 +98,15 @@ pub fn describe_relay(ticket: &Ticket) -> Option<String> {
     }
 }
 
-/// Warns the holder of `ticket` if its due date has passed. Their device can't know whether collecting has ended.
+/// Warns the holder of `ticket` if its due date has passed. Their device can't know whether
+/// collecting has ended.
 pub fn describe_past_due(ticket: &Ticket, today: Date) -> Option<String> {
     let due = ticket.questionnaire.as_ref()?.due.filter(|it| *it < today)?;
     Some(tr!("join-past-due", day = labels::format_day(due), name = &ticket.heading.inviter))
 }
 
-/// Warns the holder of `ticket` if this device has another organisation of that name. Anyone can found one under any
-/// name, and would then read the answers.
+/// Warns the holder of `ticket` if this device has another organisation of that name. Anyone can
+/// found one under any name, and would then read the answers.
 pub fn warn_of_namesake(ticket: &Ticket, node_state: &NodeState) -> Option<Advice> {
     let known = node_state.workspaces.values().map(|it| &it.workspace);
     let mut others = known.filter(|it| it.id != ticket.workspace);
@@ -153,7 +157,8 @@ pub fn covering_letter(ticket: &Ticket, invites: &[Invite]) -> String {
     format!("{}\n\n{ticket}\n", paragraphs.join("\n\n"))
 }
 
-/// Returns the same as the content of a file, in which the sentences are comments. It has room for the framework.
+/// Returns the same as the content of a file, in which the sentences are comments. It has room for
+/// the framework.
 pub fn file_text(ticket: &Ticket) -> String {
     let text = format!(
         "{}\n{}",

@@ -1,4 +1,5 @@
-//! Inviting a person by name, for the first time or again, and the question about the relay that comes first.
+//! Inviting a person by name, for the first time or again, and the question about the relay that
+//! comes first.
 
 use muster_base::{ids::NodeId, names::is_same_name};
 use muster_model::{
@@ -22,19 +23,22 @@ use crate::{
 
 /// Invites the person of this name.
 ///
-/// A member or a former member gets a new device, and keeps their answers. For a guest, see [`InviteGuest`]. A person
-/// who was invited before gets the same terms, and their earlier invitation stays valid.
+/// A member or a former member gets a new device, and keeps their answers. For a guest, see
+/// [`InviteGuest`]. A person who was invited before gets the same terms, and their earlier
+/// invitation stays valid.
 #[derive(Debug, Clone)]
 pub struct InvitePerson {
     pub name: String,
     /// Role of a new person; `None` for the default.
     pub role: Option<Role>,
-    /// Questions of a new person. With `None` they keep those of their earlier invitation, or get none.
+    /// Questions of a new person. With `None` they keep those of their earlier invitation, or get
+    /// none.
     pub share: Option<Share>,
 }
 
 impl InvitePerson {
-    /// Returns whether the person is new and answers questions, but has no invitation whose questions they could keep.
+    /// Returns whether the person is new and answers questions, but has no invitation whose
+    /// questions they could keep.
     pub fn needs_share(&self, context: &IntentContext<'_>) -> bool {
         self.invitee(context.workspace).takes_dimensions() && self.kept_questions(context).is_none()
     }
@@ -95,11 +99,13 @@ pub fn open_invitation<'a>(workspace: &'a Workspace, name: &str) -> Option<&'a I
     open.max_by_key(|it| it.expires)
 }
 
-/// Returns the switch to set before an invitation, given the user's `answer` about the suggested relay, if they gave one.
+/// Returns the switch to set before an invitation, given the user's `answer` about the suggested
+/// relay, if they gave one.
 ///
 /// # Errors
 ///
-/// The question, if the invitation would have neither a relay nor a folder and the user hasn't chosen that.
+/// The question, if the invitation would have neither a relay nor a folder and the user hasn't
+/// chosen that.
 pub fn switch_before_inviting(
     synced: &SyncedWorkspace,
     answer: Option<Consent>,

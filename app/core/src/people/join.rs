@@ -1,4 +1,5 @@
-//! Joining a workspace with an invitation. Its questions open at once, and the node keeps asking for the admission.
+//! Joining a workspace with an invitation. Its questions open at once, and the node keeps asking
+//! for the admission.
 
 use std::path::PathBuf;
 
@@ -24,7 +25,8 @@ use crate::{
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
 
-/// Shortest text, in bytes, that is taken for a damaged ticket. The word “Muster” begins like one too.
+/// Shortest text, in bytes, that is taken for a damaged ticket. The word “Muster” begins like one
+/// too.
 const MIN_TICKET: usize = 12;
 
 /// Number of words of a text among which a ticket is looked for.
@@ -41,7 +43,8 @@ pub struct Join {
     pub name: Option<String>,
     /// Name of this device.
     pub device: String,
-    /// The team's shared folder on this computer. Without it, the one that the ticket names is looked for in `places`.
+    /// The team's shared folder on this computer. Without it, the one that the ticket names is
+    /// looked for in `places`.
     pub folder: Option<PathBuf>,
     pub places: CloudSearch,
 }
@@ -129,7 +132,8 @@ impl UseCase for Join {
     }
 }
 
-/// Refuses an expired ticket to a workspace that isn't on this device. The node knows whether another was opened in time.
+/// Refuses an expired ticket to a workspace that isn't on this device. The node knows whether
+/// another was opened in time.
 pub fn check_expiry(ticket: &Ticket, context: CaseContext<'_>) -> Result<(), Advice> {
     match ticket.expires {
         Some(at)

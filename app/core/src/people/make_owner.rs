@@ -65,7 +65,8 @@ impl UseCase for MakeOwner {
     }
 }
 
-/// Warns an owner who is about to leave if their latest changes, such as a handover, have reached no other owner.
+/// Warns an owner who is about to leave if their latest changes, such as a handover, have reached
+/// no other owner.
 pub fn warn_before_leaving(synced: &SyncedWorkspace) -> Option<Advice> {
     let workspace = &synced.workspace;
     let me = workspace.owners().find(|it| Some(it.id) == workspace.me)?;
@@ -76,7 +77,8 @@ pub fn warn_before_leaving(synced: &SyncedWorkspace) -> Option<Advice> {
         .then(|| Advice::new(tr!("succession-behind", name = name), tr!("succession-deliver")))
 }
 
-/// Returns whether `member` lacks changes from this device, and no connection or shared folder is delivering them.
+/// Returns whether `member` lacks changes from this device, and no connection or shared folder is
+/// delivering them.
 fn is_out_of_reach(synced: &SyncedWorkspace, member: MemberId) -> bool {
     let has_folder = folder::shared_folder(&synced.sync).is_some_and(|it| it.problem.is_none());
     let mut devices = synced.sync.peers.values().filter(|it| it.member == member);

@@ -1,5 +1,5 @@
-//! Sentences about devices whose user is in doubt: those that another member admitted or the recovery code restored.
-//! The sentences have no full stops.
+//! Sentences about devices whose user is in doubt: those that another member admitted or the
+//! recovery code restored. The sentences have no full stops.
 
 use muster_base::ids::{DeviceId, MemberId};
 use muster_model::{

@@ -10,8 +10,9 @@ use crate::{
     text::{i18n::tr, labels, recording},
 };
 
-/// Describes in a few words whether `member` is connected, or when they were removed. For a guest, it names the members
-/// who record their answers. `format_time` formats the time of the last connection.
+/// Describes in a few words whether `member` is connected, or when they were removed. For a guest,
+/// it names the members who record their answers. `format_time` formats the time of the last
+/// connection.
 pub fn describe_presence(
     workspace: &Workspace,
     sync: &SyncState,
@@ -55,7 +56,8 @@ pub fn describe_online(transport: Option<Transport>) -> String {
     }
 }
 
-/// Names the [invited people](Workspace::invited_people) of a review, beginning with those who ask to join.
+/// Names the [invited people](Workspace::invited_people) of a review, beginning with those who ask
+/// to join.
 pub fn describe_invited(workspace: &Workspace, names: &[String]) -> String {
     let (waiting, absent): (Vec<&str>, Vec<&str>) = names
         .iter()

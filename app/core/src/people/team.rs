@@ -23,7 +23,8 @@ pub fn describe_implied(workspace: &Workspace, changeset: &Changeset) -> Vec<Str
     sentences
 }
 
-/// Says that new people make `review` ask all questions, if it is an estimate. The sentence has no full stop.
+/// Says that new people make `review` ask all questions, if it is an estimate. The sentence has no
+/// full stop.
 pub fn describe_growth(workspace: &Workspace, review: &Review) -> Option<String> {
     if !workspace.is_first_estimate(review) {
         return None;

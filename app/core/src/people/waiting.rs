@@ -1,4 +1,5 @@
-//! The one list of what waits for a decision: requests to join, late answers, late work and devices to approve.
+//! The one list of what waits for a decision: requests to join, late answers, late work and devices
+//! to approve.
 
 use muster_base::ids::{DeviceId, InviteId, MemberId, NodeId, ReviewId};
 use muster_model::{
@@ -163,9 +164,11 @@ pub fn waiting_items(workspace: &Workspace) -> Vec<WaitingItem> {
     items
 }
 
-/// Returns the name of a latecomer whose answers wait for the user in `review`, and the entry that lets them count.
+/// Returns the name of a latecomer whose answers wait for the user in `review`, and the entry that
+/// lets them count.
 ///
-/// A latecomer may still have to be accepted, because invitations expire when collecting ends. A request that waits for another reason needs a closer look.
+/// A latecomer may still have to be accepted, because invitations expire when collecting ends. A
+/// request that waits for another reason needs a closer look.
 pub(crate) fn next_latecomer(
     workspace: &Workspace,
     review: &Review,
@@ -187,7 +190,8 @@ pub(crate) fn next_latecomer(
     Some((workspace.requester_name(request).to_owned(), WaitingSubject::Request { device }))
 }
 
-/// Returns whether the user is told of a request to join that needs a decision. Only facilitators decide.
+/// Returns whether the user is told of a request to join that needs a decision. Only facilitators
+/// decide.
 pub fn is_told_of_requests(workspace: &Workspace) -> bool {
     workspace.is_facilitating()
 }
@@ -206,7 +210,8 @@ pub fn describe_request(
     })
 }
 
-/// Returns whether the answers of a `member`, or of the holder of `invitation`, wait here with a request to join.
+/// Returns whether the answers of a `member`, or of the holder of `invitation`, wait here with a
+/// request to join.
 pub(crate) fn has_waiting_answers(
     synced: &SyncedWorkspace,
     member: Option<MemberId>,
@@ -228,7 +233,8 @@ fn requesting_device(
     Some(request.card.device)
 }
 
-/// Returns whether a person who is asked `question` waits to be accepted. Their answer may be on this device.
+/// Returns whether a person who is asked `question` waits to be accepted. Their answer may be on
+/// this device.
 pub fn awaits_request(workspace: &Workspace, review: &Review, question: &NodeId) -> bool {
     let Some(framework) = workspace.framework_of(review) else { return false };
     workspace.requests.values().filter_map(|it| workspace.invites.get(&it.invite)).any(|invite| {

@@ -12,8 +12,8 @@ use crate::{
     text::{i18n::tr, labels},
 };
 
-/// Suggests a title for an action with `origin`; empty for a finding. For a gap it is the recommendation of the
-/// framework, if it has one.
+/// Suggests a title for an action with `origin`; empty for a finding. For a gap it is the
+/// recommendation of the framework, if it has one.
 pub fn suggest_title(
     framework: &Framework,
     review: Option<&Review>,
@@ -30,8 +30,9 @@ pub fn suggest_title(
     })
 }
 
-/// Returns the recommendation of the framework for `question` at the level that it has reached in `review`. A secret
-/// review has none, because all members read the plan and the recommendation gives the level away.
+/// Returns the recommendation of the framework for `question` at the level that it has reached in
+/// `review`. A secret review has none, because all members read the plan and the recommendation
+/// gives the level away.
 fn framework_advice(framework: &Framework, review: &Review, question: &NodeId) -> Option<String> {
     let outcome = review.shareable().ok()?.result.as_ref()?.questions.get(question)?;
     let node = framework.node(question)?;

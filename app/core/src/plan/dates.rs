@@ -1,4 +1,5 @@
-//! Everything in a workspace that has a date: open actions, routines, awaited answers and the next review.
+//! Everything in a workspace that has a date: open actions, routines, awaited answers and the next
+//! review.
 //!
 //! Home, `muster org list` and the calendar files all show this list.
 
@@ -49,7 +50,8 @@ pub struct DatedItem {
     pub review: ReviewId,
     pub subject: DatedSubject,
     pub day: Date,
-    /// False for answers that are awaited without a due date. Their `day` is today, and calendars leave them out.
+    /// False for answers that are awaited without a due date. Their `day` is today, and calendars
+    /// leave them out.
     #[serde(skip)]
     pub has_deadline: bool,
     /// Days until then; negative once it has passed.
@@ -75,7 +77,8 @@ pub struct DatedItem {
 }
 
 impl DatedItem {
-    /// Returns whether it is overdue, or due within a week. The user's own answers are due from the start.
+    /// Returns whether it is overdue, or due within a week. The user's own answers are due from the
+    /// start.
     pub fn is_due(&self) -> bool {
         self.days < DUE_DAYS
             || (self.subject == DatedSubject::Answers && self.duty == Some(Duty::Do))
@@ -98,7 +101,8 @@ impl DatedItem {
     }
 }
 
-/// Returns the user's open dates, the earliest first. A facilitator has all dates of a workspace, other members their own.
+/// Returns the user's open dates, the earliest first. A facilitator has all dates of a workspace,
+/// other members their own.
 pub fn own_dates<'a>(
     workspaces: impl IntoIterator<Item = &'a Workspace>,
     today: Date,

@@ -26,7 +26,8 @@ pub struct PlanFinding {
     pub listed: ListedFinding,
     /// In the order in which they were added, so that no edit moves a row.
     pub actions: Vec<PlanAction>,
-    /// The fix that Muster suggests, while an open finding has no action. It isn't stored until it is edited.
+    /// The fix that Muster suggests, while an open finding has no action. It isn't stored until it
+    /// is edited.
     pub suggestion: Option<PlanAction>,
     /// Whether fixing it takes a new check.
     pub needs_retest: bool,
@@ -81,7 +82,8 @@ impl PlanFinding {
             && self.suggestion.is_some()
     }
 
-    /// Returns the intent that checks its first question again, in the same way; `None` if it has no question.
+    /// Returns the intent that checks its first question again, in the same way; `None` if it has
+    /// no question.
     pub fn retest(
         &self,
         review: ReviewId,
@@ -94,7 +96,8 @@ impl PlanFinding {
         Some(RecordCheck { review, question, level, method, seen, date, evidence: Vec::new() })
     }
 
-    /// Returns the `given` fields of a new action for this finding, with its link, and the suggested title unless it has one.
+    /// Returns the `given` fields of a new action for this finding, with its link, and the
+    /// suggested title unless it has one.
     pub fn complete_entries(&self, mut given: Vec<ActionEntry>) -> Vec<ActionEntry> {
         let mut suggested = self.finding.link_entries();
         suggested.push(ActionEntry::Title(self.finding.fix.clone()));

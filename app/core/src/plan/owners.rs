@@ -1,4 +1,5 @@
-//! The people who can own an action, finding one of them by name, and the owners that Muster suggests.
+//! The people who can own an action, finding one of them by name, and the owners that Muster
+//! suggests.
 
 use std::collections::BTreeSet;
 
@@ -25,7 +26,8 @@ use crate::{
     text::{day::end_of_month, labels},
 };
 
-/// Values for the empty fields of an action. They are neither stored nor printed until the user confirms them.
+/// Values for the empty fields of an action. They are neither stored nor printed until the user
+/// confirms them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OwnerSuggestion {
     pub action: ActionId,
@@ -48,8 +50,8 @@ pub fn list_owners(workspace: &Workspace, plan: Option<&ActionPlan>) -> Vec<Acti
     members.into_iter().map(|it| ActionAssignee::Member(it.id)).chain(others).collect()
 }
 
-/// Returns the only one of [`list_owners`] who has `name` as their name, or else as a short form of it. Otherwise it
-/// is a new owner. “Me” is the user.
+/// Returns the only one of [`list_owners`] who has `name` as their name, or else as a short form of
+/// it. Otherwise it is a new owner. “Me” is the user.
 pub fn find_owner(workspace: &Workspace, plan: Option<&ActionPlan>, name: &str) -> ActionAssignee {
     let mut found = Vec::new();
     let mut shortened = Vec::new();
@@ -80,8 +82,8 @@ pub fn find_owner(workspace: &Workspace, plan: Option<&ActionPlan>, name: &str) 
     }
 }
 
-/// Returns the owners that the beginning of a name may mean, the most likely first. The result of [`find_owner`] is
-/// always among them.
+/// Returns the owners that the beginning of a name may mean, the most likely first. The result of
+/// [`find_owner`] is always among them.
 pub fn complete_owner(
     workspace: &Workspace,
     plan: Option<&ActionPlan>,
@@ -103,7 +105,8 @@ pub fn complete_owner(
     owners
 }
 
-/// Suggests an owner and a date for the work on each open finding of `plan`. It is empty once no owner is left to suggest.
+/// Suggests an owner and a date for the work on each open finding of `plan`. It is empty once no
+/// owner is left to suggest.
 pub fn suggest_owners(workspace: &Workspace, plan: &PlanView) -> Vec<OwnerSuggestion> {
     let review = plan.review.and_then(|it| workspace.reviews.get(&it));
     let Some(review) = review.filter(|_| !workspace.is_alone()) else { return Vec::new() };
@@ -145,7 +148,8 @@ struct Expert<'a> {
     questions: BTreeSet<&'a NodeId>,
 }
 
-/// Returns the members who have questions of their own in `review`: by area, then by the number of questions, and the user last.
+/// Returns the members who have questions of their own in `review`: by area, then by the number of
+/// questions, and the user last.
 fn list_experts<'a>(workspace: &'a Workspace, review: &Review) -> Vec<Expert<'a>> {
     let Some(framework) = workspace.framework_of(review) else { return Vec::new() };
     let mut experts = Vec::new();
@@ -164,7 +168,8 @@ fn list_experts<'a>(workspace: &'a Workspace, review: &Review) -> Vec<Expert<'a>
     experts
 }
 
-/// Returns the end of a month that is nearer for a worse finding, and before the review in half a year.
+/// Returns the end of a month that is nearer for a worse finding, and before the review in half a
+/// year.
 fn suggest_due_day(severity: Severity, today: Date) -> Option<Date> {
     let months = match severity {
         Severity::Critical => 1,

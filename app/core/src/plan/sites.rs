@@ -1,4 +1,5 @@
-//! The sites of a workspace, and their names. A *site* is a series of reviews; most workspaces have one.
+//! The sites of a workspace, and their names. A *site* is a series of reviews; most workspaces have
+//! one.
 
 use muster_base::ids::AssessmentId;
 use muster_model::snapshot::{Review, Workspace};
@@ -13,7 +14,8 @@ pub fn last_reviews(workspace: &Workspace) -> Vec<&Review> {
     reviews
 }
 
-/// Returns the shortest name that tells a site from the others of its workspace; empty if there are no others.
+/// Returns the shortest name that tells a site from the others of its workspace; empty if there are
+/// no others.
 pub fn site_name(workspace: &Workspace, assessment: AssessmentId) -> String {
     let Some(own) = workspace.assessments.get(&assessment) else { return String::new() };
     let others: Vec<_> =
@@ -32,7 +34,8 @@ pub(crate) fn full_site_name(workspace: &Workspace, assessment: AssessmentId) ->
     join_parts(&[&workspace.name, &site_name(workspace, assessment)])
 }
 
-/// Returns the review that the site of `last` is working on: an earlier one that is being corrected, or else `last`.
+/// Returns the review that the site of `last` is working on: an earlier one that is being
+/// corrected, or else `last`.
 pub fn review_in_hand<'a>(workspace: &'a Workspace, last: &'a Review) -> &'a Review {
     let series = workspace.review_series(last);
     series.into_iter().rfind(|it| it.is_being_corrected()).unwrap_or(last)

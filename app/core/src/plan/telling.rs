@@ -30,14 +30,14 @@ pub fn open_work<'a>(workspace: &'a Workspace, plan: &PlanView) -> Vec<&'a Actio
     actions
 }
 
-/// Returns the members who answered in `review` or own open work, except the user. It is empty without a
-/// [final result](has_final_result), and for an imported review.
+/// Returns the members who answered in `review` or own open work, except the user. It is empty
+/// without a [final result](has_final_result), and for an imported review.
 pub fn people_concerned(workspace: &Workspace, review: &Review, now: Timestamp) -> Vec<MemberId> {
     latest_news(workspace, review, now).into_keys().collect()
 }
 
-/// Returns those [concerned](people_concerned) whose email hasn't been opened yet. An owner is listed again
-/// after getting another action, or the first date for one.
+/// Returns those [concerned](people_concerned) whose email hasn't been opened yet. An owner is
+/// listed again after getting another action, or the first date for one.
 pub fn people_to_tell(
     workspace: &Workspace,
     review: &Review,
@@ -49,7 +49,8 @@ pub fn people_to_tell(
     people.into_keys().collect()
 }
 
-/// Returns the names of the owners of open work who aren't members. They may be outsiders, so they don't get the result.
+/// Returns the names of the owners of open work who aren't members. They may be outsiders, so they
+/// don't get the result.
 pub fn owners_outside(workspace: &Workspace, review: &Review, now: Timestamp) -> Vec<String> {
     let plan = PlanView::new(workspace, review, local_time::local_day(now));
     let mut names = BTreeSet::new();
@@ -90,7 +91,8 @@ fn latest_news(
     people
 }
 
-/// Returns the time at which another member last gave `action` to `owner`, or gave it its first date.
+/// Returns the time at which another member last gave `action` to `owner`, or gave it its first
+/// date.
 fn assigned_at(action: &Action, owner: MemberId, now: Timestamp) -> Timestamp {
     let steps = action.history.iter().filter(|step| {
         let entry = &step.written.entry;
@@ -104,7 +106,8 @@ fn assigned_at(action: &Action, owner: MemberId, now: Timestamp) -> Timestamp {
     times.filter(|it| *it <= now).max().unwrap_or_default()
 }
 
-/// Returns the time at which the user last opened or sent the email to `member`, unless that was taken back.
+/// Returns the time at which the user last opened or sent the email to `member`, unless that was
+/// taken back.
 fn last_told(notes: &[ContactNote], review: ReviewId, member: MemberId) -> Option<Timestamp> {
     let mut last = None;
     for note in notes.iter().filter(|it| it.review == review && it.member == member) {

@@ -1,8 +1,9 @@
-//! A review in the categories of another framework: each category with the related answers and the kind of
-//! their relation.
+//! A review in the categories of another framework: each category with the related answers and the
+//! kind of their relation.
 //!
-//! The relations come from crosswalks between the two frameworks. An answer *touches* a category if its question is
-//! related to the category. This only means that the two requirements overlap, not that either is met.
+//! The relations come from crosswalks between the two frameworks. An answer *touches* a category if
+//! its question is related to the category. This only means that the two requirements overlap, not
+//! that either is met.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -34,7 +35,8 @@ pub struct CrosswalkReading {
     pub dimensions: Vec<DimensionReading>,
     /// Sources of the relations.
     pub sources: Vec<String>,
-    /// Titles of the intermediate frameworks, if the two are related by chaining crosswalks; otherwise empty.
+    /// Titles of the intermediate frameworks, if the two are related by chaining crosswalks;
+    /// otherwise empty.
     #[serde(skip)]
     pub through: String,
 }
@@ -82,7 +84,8 @@ pub struct RelatedAnswer {
     pub through: Option<String>,
     /// Indices in [`CrosswalkReading::sources`].
     pub sources: Vec<usize>,
-    /// Number of the level, fractional if the combined answer lies between two levels; `None` without an answer.
+    /// Number of the level, fractional if the combined answer lies between two levels; `None`
+    /// without an answer.
     pub level: Option<Exact>,
     /// Number of respondents who answered the question.
     pub respondents: usize,
@@ -103,8 +106,8 @@ pub struct AnswerEvidence {
 }
 
 impl CrosswalkReading {
-    /// Sorts the answers of `review` into the categories of `other`. `None` if no crosswalk relates `own`, the
-    /// framework of the review, to `other`.
+    /// Sorts the answers of `review` into the categories of `other`. `None` if no crosswalk relates
+    /// `own`, the framework of the review, to `other`.
     pub fn new(
         review: &Review,
         own: &Framework,
@@ -180,8 +183,8 @@ impl DimensionReading {
     }
 }
 
-/// Returns the frameworks in `known` that crosswalks relate to `own`, so that a review with `own` can be shown in their
-/// categories.
+/// Returns the frameworks in `known` that crosswalks relate to `own`, so that a review with `own`
+/// can be shown in their categories.
 pub fn readable_frameworks(
     own: &Framework,
     known: &[Arc<Framework>],

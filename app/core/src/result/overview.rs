@@ -27,7 +27,8 @@ use crate::{
     text::{day::format_near_day, i18n::tr},
 };
 
-/// The state of an organisation, or of one of its sites. Texts are empty where there is nothing to say.
+/// The state of an organisation, or of one of its sites. Texts are empty where there is nothing to
+/// say.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SiteSummary {
     pub workspace: WorkspaceId,
@@ -158,13 +159,15 @@ fn describe_stage(workspace: &Workspace, review: &Review, today: Date) -> String
     }
 }
 
-/// Returns the latest review with a final result in the series of `review`. It may be earlier or later than `review`.
+/// Returns the latest review with a final result in the series of `review`. It may be earlier or
+/// later than `review`.
 pub(crate) fn latest_finished<'a>(workspace: &'a Workspace, review: &Review) -> Option<&'a Review> {
     let last = workspace.last_review(workspace.assessments.get(&review.assessment)?);
     successors(last, |it| workspace.review_before(it)).find(|it| has_final_result(it))
 }
 
-/// Returns whether people have finished answering, the answers aren't secret, and none is missing on this device.
+/// Returns whether people have finished answering, the answers aren't secret, and none is missing
+/// on this device.
 fn has_final_result(review: &Review) -> bool {
     review.state != ReviewState::Open
         && !review.is_secret()

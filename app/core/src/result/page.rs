@@ -1,10 +1,11 @@
-//! The first page of a result: a selection from its brief and from the plan of a given day. Result, `muster result`, the
-//! board summary, the report and the slides all begin with it.
+//! The first page of a result: a selection from its brief and from the plan of a given day. Result,
+//! `muster result`, the board summary, the report and the slides all begin with it.
 //!
-//! It answers five questions. Where do we stand? Is it getting better? What is open, and who fixes it by when? What was fixed?
-//! What must we decide?
+//! It answers five questions. Where do we stand? Is it getting better? What is open, and who fixes
+//! it by when? What was fixed? What must we decide?
 //!
-//! **Invariant:** it never says who answered what. Its lists are complete; an output that lacks room counts what it leaves out.
+//! **Invariant:** it never says who answered what. Its lists are complete; an output that lacks
+//! room counts what it leaves out.
 
 mod footnote;
 mod gaps;
@@ -46,12 +47,14 @@ pub const DECISION_ROOM: TextRoom = TextRoom { words: 35, characters: 240 };
 /// Number of steps that take the place of open findings.
 const STEPS: usize = 3;
 
-/// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
+/// A result in the order in which it is read. Texts and lists are empty where there is nothing to
+/// say.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct BoardSummary {
     /// Day of the plan.
     pub day: Date,
-    /// The rating, with the direction of its tier and the month of an earlier one, without a full stop.
+    /// The rating, with the direction of its tier and the month of an earlier one, without a full
+    /// stop.
     pub headline: String,
     /// Counts the open findings, without a full stop.
     pub status: String,
@@ -61,7 +64,8 @@ pub struct BoardSummary {
     pub reliance: String,
     /// Names what holds back a tier that the score would reach.
     pub held_back: String,
-    /// Without a summary, what the tier means and how far the next one is. In any case, the remarks that qualify the tier.
+    /// Without a summary, what the tier means and how far the next one is. In any case, the remarks
+    /// that qualify the tier.
     pub outlook: String,
     /// Month of the rating, if the review was finished in an earlier one.
     pub rated_in: Option<String>,
@@ -77,11 +81,13 @@ pub struct BoardSummary {
     pub other_measure: Option<String>,
     /// The worst first.
     pub essentials: Vec<PageEntry>,
-    /// The open and accepted findings, the worst first, and then the open actions that belong to none of them.
+    /// The open and accepted findings, the worst first, and then the open actions that belong to
+    /// none of them.
     pub open: Vec<OpenItem>,
     /// The gaps that none of those findings covers.
     pub gaps: FurtherGaps,
-    /// The total of the plan. Overruns are in its rows, because no earlier page need have had the same actions.
+    /// The total of the plan. Overruns are in its rows, because no earlier page need have had the
+    /// same actions.
     pub total: String,
     /// Steps towards the next tier, if no finding is open.
     pub steps: PageList,
@@ -98,7 +104,8 @@ pub struct BoardSummary {
     /// The latest figure of each routine.
     pub measured: PageList,
     pub overdue_routines: PageList,
-    /// The part of the footnote that every view needs: the number of people if some didn't answer, and of the judgements.
+    /// The part of the footnote that every view needs: the number of people if some didn't answer,
+    /// and of the judgements.
     #[serde(skip)]
     pub grounds: String,
     /// The part that belongs to the chart: the dimensions whose earlier scores it leaves out.
@@ -283,7 +290,8 @@ impl BoardSummary {
         join_filled(&[&self.reliance, &self.held_back, &self.outlook], " ")
     }
 
-    /// Puts the summary's month, if that is an earlier one, before `text`: the summary or its beginning.
+    /// Puts the summary's month, if that is an earlier one, before `text`: the summary or its
+    /// beginning.
     pub fn date_summary(&self, text: &str) -> String {
         match &self.written_in {
             Some(month) if !text.is_empty() => {
@@ -293,7 +301,8 @@ impl BoardSummary {
         }
     }
 
-    /// Returns the chart of the dimensions. Its legend calls the scores of an earlier month by that month.
+    /// Returns the chart of the dimensions. Its legend calls the scores of an earlier month by that
+    /// month.
     pub fn chart(&self) -> ScoreChart {
         let mut chart = self.scores.chart();
         if let Some(month) = &self.rated_in {
@@ -305,7 +314,8 @@ impl BoardSummary {
         chart
     }
 
-    /// Counts the essentials that are met. On a scale of maturity, it names the level that they need.
+    /// Counts the essentials that are met. On a scale of maturity, it names the level that they
+    /// need.
     pub fn count_essentials(&self, framework: &Framework) -> String {
         let met = self.essentials.iter().filter(|it| it.is_met == Some(true)).count();
         let level = || {
@@ -443,7 +453,8 @@ impl PageSource<'_> {
         let mut entries: Vec<_> = essentials
             .map(|it| PageEntry { question: Some(it.question.clone()), ..describe(it) })
             .collect();
-        // A page that lacks room leaves out the last ticks, and must not hide a judgement among them.
+        // A page that lacks room leaves out the last ticks, and must not hide a judgement among
+        // them.
         entries.sort_by_key(|it| (it.mark(), !it.is_judged));
         entries
     }
@@ -474,7 +485,8 @@ impl PageSource<'_> {
         (review, occasion.is_after_review) <= (then, false)
     }
 
-    /// Returns whether `finding` was open when the time that the plan covers began, or has been fixed since.
+    /// Returns whether `finding` was open when the time that the plan covers began, or has been
+    /// fixed since.
     fn was_open_or_is_fixed(&self, finding: &ListedFinding) -> bool {
         match &finding.change {
             Some(change) if change.state == FindingState::Fixed => true,
@@ -487,8 +499,8 @@ impl PageSource<'_> {
         }
     }
 
-    /// Lists each fixed finding in the words of its retest, or else by its subject. Its title would read as if the fault
-    /// were still there.
+    /// Lists each fixed finding in the words of its retest, or else by its subject. Its title would
+    /// read as if the fault were still there.
     fn fixed(&self) -> PageList {
         let PlanView { findings, since, day, .. } = self.plan;
         let fixed = self.plan.findings_in(FindingState::Fixed);
@@ -577,7 +589,8 @@ fn is_in_later_month(day: Date, other: Date) -> bool {
 
 /// Lists the finished actions that belong to no finding.
 fn list_other_work(plan: &PlanView) -> PageList {
-    // The fix of a reopened finding isn't both suggested and done, unless its cost is part of the total.
+    // The fix of a reopened finding isn't both suggested and done, unless its cost is part of the
+    // total.
     let is_suggested = |action: &PlanAction| {
         plan.findings.iter().flat_map(|it| &it.suggestion).any(|it| it.title == action.title)
     };

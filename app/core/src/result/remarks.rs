@@ -1,5 +1,6 @@
-//! Remarks that a reader needs to judge a result: amendments, marked devices, changed titles, and names that look alike. Also the
-//! sentence about a doubtful clock. The sentences have no full stops.
+//! Remarks that a reader needs to judge a result: amendments, marked devices, changed titles, and
+//! names that look alike. Also the sentence about a doubtful clock. The sentences have no full
+//! stops.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +21,8 @@ use crate::{
     },
 };
 
-/// Returns the remarks about `review` for the screen. A guest's late reply is ordinary, and only in the record.
+/// Returns the remarks about `review` for the screen. A guest's late reply is ordinary, and only in
+/// the record.
 pub fn review_remarks(workspace: &Workspace, review: &Review) -> Vec<String> {
     let mut amendments = review.amendments.clone();
     amendments.retain(|it| it.kind == AmendmentKind::Excluded || !workspace.is_guest(it.member));
@@ -74,7 +76,8 @@ pub fn describe_superseded(workspace: &Workspace, review: &Review) -> Option<Str
     Some(tr!("correct-superseded", n = review.version(), day = day))
 }
 
-/// Describes the versions of `review`, its concurrent results, and a correction of the review that it compares with.
+/// Describes the versions of `review`, its concurrent results, and a correction of the review that
+/// it compares with.
 pub fn describe_corrections(workspace: &Workspace, review: &Review) -> Vec<String> {
     let versions = review.corrections.iter().zip(2_usize..).map(|(it, n)| {
         let day = labels::format_day(local_time::local_day(it.at));
@@ -103,7 +106,8 @@ pub fn describe_changed_titles(workspace: &Workspace, review: &Review) -> Vec<St
     sentences.collect()
 }
 
-/// Points out names that look alike or that two members have had, if one of them answers or signs in `review`.
+/// Points out names that look alike or that two members have had, if one of them answers or signs
+/// in `review`.
 pub fn describe_lookalikes_in(workspace: &Workspace, review: &Review) -> Vec<String> {
     let sign_off = workspace.sign_off(review.id);
     let takes_part = |member: &Member| {

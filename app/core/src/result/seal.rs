@@ -4,7 +4,8 @@ use muster_model::snapshot::{LaneAccess, Review, Workspace, visible::Reading};
 
 use crate::text::i18n::tr;
 
-/// Notice that the shown result may differ from the one that all members will see, because answers are still sealed.
+/// Notice that the shown result may differ from the one that all members will see, because answers
+/// are still sealed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SealNotice {
     pub headline: String,

@@ -147,7 +147,8 @@ pub fn describe_earlier_signatures(workspace: &Workspace, review: &Review) -> Ve
     lines
 }
 
-/// Describes a signature. `name` names the respondent whose answers differ from the signed ones, if it is invalid.
+/// Describes a signature. `name` names the respondent whose answers differ from the signed ones, if
+/// it is invalid.
 pub fn describe_signature(signature: &Signature, name: NameOfMember<'_>) -> String {
     let signed = tr!("results-signed-at", at = labels::format_moment(signature.at));
     match signature.status {

@@ -1,6 +1,7 @@
 //! The sites of one workspace side by side. Each figure is the one in that site's own report.
 //!
-//! There is no figure across sites, and only results by the same edition of a framework are compared.
+//! There is no figure across sites, and only results by the same edition of a framework are
+//! compared.
 
 use muster_model::snapshot::{Review, Workspace, signing::SignOffProgress};
 use muster_system::local_time;
@@ -34,7 +35,8 @@ pub struct ComparedSite {
     pub brief: Brief,
 }
 
-/// Returns each site's name, with its review if that can be compared. `review` stands for its own site.
+/// Returns each site's name, with its review if that can be compared. `review` stands for its own
+/// site.
 fn reviews_by_site<'a>(
     workspace: &'a Workspace,
     review: &'a Review,
@@ -58,7 +60,8 @@ pub fn has_other_sites(workspace: &Workspace, review: &Review) -> bool {
 }
 
 impl SiteComparison {
-    /// Compares `review` with the last result of each other site; `None` if there is nothing to compare.
+    /// Compares `review` with the last result of each other site; `None` if there is nothing to
+    /// compare.
     pub fn new(workspace: &Workspace, review: &Review) -> Option<Self> {
         if !has_other_sites(workspace, review) {
             return None;
@@ -96,7 +99,8 @@ impl SiteComparison {
         Some(Self { labels, sites, left_out })
     }
 
-    /// Returns tables of at most four sites each. The first row of a table has their names, the first column the labels.
+    /// Returns tables of at most four sites each. The first row of a table has their names, the
+    /// first column the labels.
     pub fn tables(&self) -> Vec<Vec<Vec<String>>> {
         let table = |sites: &[ComparedSite]| {
             let mut rows = vec![vec![tr!("sites-site").to_owned()]];

@@ -28,7 +28,8 @@ pub struct AddFolder {
     pub workspace: WorkspaceId,
     pub path: PathBuf,
     pub kind: FolderKind,
-    /// A folder that is no longer used once this one works. One that has evidently moved here needn't be named.
+    /// A folder that is no longer used once this one works. One that has evidently moved here
+    /// needn't be named.
     pub replaces: Option<PathBuf>,
 }
 
@@ -59,7 +60,8 @@ pub struct FolderSetup {
 }
 
 impl AddFolder {
-    /// Returns whether invited people rely on this folder. The node only knows of those who have already used it.
+    /// Returns whether invited people rely on this folder. The node only knows of those who have
+    /// already used it.
     fn is_named_in_invitations(&self, node: &NodeHandle) -> bool {
         let synced = node.watch_state().borrow().workspaces.get(&self.workspace).cloned();
         let Some(synced) = synced else { return false };
@@ -157,7 +159,8 @@ impl UseCase for AddFolder {
     }
 }
 
-/// Returns whether the user means the folder at `stored` by `path`, which may also be Muster's subfolder in it.
+/// Returns whether the user means the folder at `stored` by `path`, which may also be Muster's
+/// subfolder in it.
 pub fn is_same_place(stored: &Path, path: &Path) -> bool {
     let resolve = |it: &Path| it.canonicalize().or_else(|_missing| std::path::absolute(it)).ok();
     let is_subfolder = folder::name(path).starts_with(ROOT_PREFIX);

@@ -1,4 +1,5 @@
-//! Continuing in a new workspace: the way out of a lost recovery code, and of a dispute between owners.
+//! Continuing in a new workspace: the way out of a lost recovery code, and of a dispute between
+//! owners.
 
 use muster_base::{
     ids::{EnvelopeId, WorkspaceId},

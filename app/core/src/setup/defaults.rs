@@ -40,8 +40,8 @@ impl QuestionSet {
     }
 }
 
-/// Returns whether targets are offered in `review`. In the default framework the target is the next tier, so they are
-/// only offered there once one is set, such as by an import.
+/// Returns whether targets are offered in `review`. In the default framework the target is the next
+/// tier, so they are only offered there once one is set, such as by an import.
 pub fn offers_targets(framework: &Framework, review: &Review) -> bool {
     framework.pack().id.as_str() != FRAMEWORK || !review.settings.targets.is_empty()
 }
@@ -51,8 +51,8 @@ pub fn framework() -> Option<Arc<Framework>> {
     shipped_framework(FRAMEWORK)
 }
 
-/// Returns the framework of the review after one with `used`: today's edition if Muster shipped `used`. A team's own
-/// variant stays.
+/// Returns the framework of the review after one with `used`: today's edition if Muster shipped
+/// `used`. A team's own variant stays.
 pub fn next_edition(used: &Arc<Framework>) -> Arc<Framework> {
     newer_edition(used).unwrap_or_else(|| Arc::clone(used))
 }
@@ -62,7 +62,8 @@ pub(crate) fn newer_edition(used: &Framework) -> Option<Arc<Framework>> {
     if used.is_earlier_edition() { shipped_framework(used.pack().id.as_str()) } else { None }
 }
 
-/// Returns the assessment of the next review of `site`, with the [next edition](next_edition) of its framework.
+/// Returns the assessment of the next review of `site`, with the [next edition](next_edition) of
+/// its framework.
 pub fn next_assessment(workspace: &Workspace, site: &Assessment) -> ReviewedAssessment {
     match workspace.frameworks.get(&site.framework) {
         Some(used) => with_edition(site, next_edition(used)),
@@ -70,7 +71,8 @@ pub fn next_assessment(workspace: &Workspace, site: &Assessment) -> ReviewedAsse
     }
 }
 
-/// Returns a remark if the review of `assessment` is the first with the [next edition](next_edition).
+/// Returns a remark if the review of `assessment` is the first with the
+/// [next edition](next_edition).
 pub fn describe_next_edition(
     workspace: &Workspace,
     assessment: &ReviewedAssessment,
@@ -80,7 +82,8 @@ pub fn describe_next_edition(
     (next_edition(used).hash() == to.hash()).then_some(tr!("new-review-next-edition"))
 }
 
-/// Returns a title that no assessment has: “Security programme” for the first one, then that of the framework.
+/// Returns a title that no assessment has: “Security programme” for the first one, then that of the
+/// framework.
 pub fn assessment_title(workspace: &Workspace, framework: &Framework) -> String {
     let title = if workspace.assessments.is_empty() {
         tr!("new-review-name-hint")
@@ -103,7 +106,8 @@ pub fn new_assessment(
 
 /// Returns the assessment of a review with `framework` that names no site.
 ///
-/// It is the only one with that framework or an edition of it, or else a new one. `None` if several have it.
+/// It is the only one with that framework or an edition of it, or else a new one. `None` if several
+/// have it.
 pub fn assessment_with(
     workspace: &Workspace,
     framework: Arc<Framework>,
@@ -140,8 +144,9 @@ pub fn change_framework(
 
 /// Returns the next review of `assessment` with all defaults.
 ///
-/// Its title names the period, or the quarter if that is taken. Secrecy and people are those of the last review of the
-/// series. The first review is blind, and the user answers all dimensions. Later they get the questions that no one has.
+/// Its title names the period, or the quarter if that is taken. Secrecy and people are those of the
+/// last review of the series. The first review is blind, and the user answers all dimensions. Later
+/// they get the questions that no one has.
 pub fn review(workspace: &Workspace, assessment: ReviewedAssessment, today: Date) -> OpenReview {
     let mut open = OpenReview::suggested(workspace, assessment);
     open.due = Some(usual_due_date(today));
@@ -177,7 +182,8 @@ pub struct ImmediateStart {
     pub remark: Option<&'static str>,
 }
 
-/// Returns the next review of `site` with all defaults; `None` if the user has a caution or a refusal to read first.
+/// Returns the next review of `site` with all defaults; `None` if the user has a caution or a
+/// refusal to read first.
 pub fn start_at_once(context: &IntentContext<'_>, site: &Assessment) -> Option<ImmediateStart> {
     let workspace = context.workspace;
     let assessment = next_assessment(workspace, site);
@@ -186,7 +192,8 @@ pub fn start_at_once(context: &IntentContext<'_>, site: &Assessment) -> Option<I
     changeset.cautions().is_empty().then_some(ImmediateStart { changeset, remark })
 }
 
-/// Returns the questions that are in none of the `assigned` nodes. A dimension stands for all of its own.
+/// Returns the questions that are in none of the `assigned` nodes. A dimension stands for all of
+/// its own.
 fn vacant_nodes(framework: &Framework, assigned: &BTreeSet<NodeId>) -> Vec<NodeId> {
     let taken: BTreeSet<&NodeId> =
         framework.assigned_questions(assigned).into_iter().map(|it| &it.id).collect();
@@ -226,8 +233,9 @@ pub fn framework_of<'a>(
     }
 }
 
-/// Returns the first review of a person alone if they have left it without an answer for `new`, which has another
-/// framework. It would otherwise come back as the current review once `new` is finished.
+/// Returns the first review of a person alone if they have left it without an answer for `new`,
+/// which has another framework. It would otherwise come back as the current review once `new` is
+/// finished.
 pub fn abandoned_review(workspace: &Workspace, new: &Review) -> Option<ReviewId> {
     let first = workspace.reviews.values().find(|it| it.id != new.id)?;
     let is_untouched = || first.lanes.values().all(|it| it.answers.is_empty());

@@ -1,4 +1,5 @@
-//! The example company. Its people and dates are invented, so it needs no backup, and nothing is sent to anyone.
+//! The example company. Its people and dates are invented, so it needs no backup, and nothing is
+//! sent to anyone.
 
 use muster_model::{
     control::op::RenameTarget,
@@ -20,7 +21,8 @@ pub fn may_delete(workspace: &Workspace) -> Result<(), Refusal> {
     if is_example(workspace) { Ok(()) } else { workspace.may_delete_copy() }
 }
 
-/// Returns whether a new name is offered for `workspace`. With another name, the example would count as real.
+/// Returns whether a new name is offered for `workspace`. With another name, the example would
+/// count as real.
 pub fn may_rename(workspace: &Workspace) -> bool {
     !is_example(workspace) && workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok()
 }

@@ -22,8 +22,8 @@ pub fn shared_folder(sync: &SyncState) -> Option<&FolderStatus> {
     sync.folders.iter().find(|it| it.kind == FolderKind::Shared)
 }
 
-/// Says whether a folder without a problem is up to date, and who else uses it. `format_time` formats the time of the
-/// last write.
+/// Says whether a folder without a problem is up to date, and who else uses it. `format_time`
+/// formats the time of the last write.
 pub fn describe_state(
     silence: Silence<'_>,
     status: &FolderStatus,
@@ -55,7 +55,8 @@ pub fn describe_state(
     parts.join(" · ")
 }
 
-/// Says that files which this device needs are only in the cloud, if so. Muster can't make the cloud service fetch them.
+/// Says that files which this device needs are only in the cloud, if so. Muster can't make the
+/// cloud service fetch them.
 pub fn on_missing_downloads(status: &FolderStatus) -> Option<Advice> {
     let n = status.skipped.iter().filter(|it| it.flaw == FileFlaw::NotDownloaded).count();
     (n > 0).then(|| {
@@ -63,7 +64,8 @@ pub fn on_missing_downloads(status: &FolderStatus) -> Option<Advice> {
     })
 }
 
-/// Returns whether news may not arrive through a shared folder that can be read: it has moved, or isn't downloaded.
+/// Returns whether news may not arrive through a shared folder that can be read: it has moved, or
+/// isn't downloaded.
 pub fn may_miss_news(sync: &SyncState) -> bool {
     has_moved(sync) || shared_folder(sync).and_then(on_missing_downloads).is_some()
 }
@@ -106,8 +108,8 @@ fn uses_folder(member: &Member, status: &FolderStatus) -> bool {
     member.devices.iter().any(|it| status.devices.contains(&it.device))
 }
 
-/// Returns a sentence that names the members not yet seen in a shared folder, and a message that tells them how.
-/// `None` if there are no such members.
+/// Returns a sentence that names the members not yet seen in a shared folder, and a message that
+/// tells them how. `None` if there are no such members.
 pub fn describe_missing_users(workspace: &Workspace, status: &FolderStatus) -> Option<[String; 2]> {
     // A device that is still joining can't read who uses the folder.
     if workspace.is_provisional {
@@ -131,7 +133,8 @@ pub fn describe_missing_users(workspace: &Workspace, status: &FolderStatus) -> O
     })
 }
 
-/// Asks the user to lock `removed`, a member or a device, out of the shared folder; `None` without one.
+/// Asks the user to lock `removed`, a member or a device, out of the shared folder; `None` without
+/// one.
 pub fn advise_withdrawing_access(sync: &SyncState, removed: &str) -> Option<String> {
     Some(tr!("folder-withdraw-access", removed = removed, name = name(&shared_folder(sync)?.path)))
 }
@@ -156,8 +159,8 @@ pub fn describe_erasure_limits(sync: &SyncState) -> Option<&'static str> {
 
 /// Returns the skipped files to tell the user about.
 ///
-/// These exclude the locked files of former devices, whose key never comes. An owner who leaves writes the last file
-/// only for the devices of that time, which then write its content again.
+/// These exclude the locked files of former devices, whose key never comes. An owner who leaves
+/// writes the last file only for the devices of that time, which then write its content again.
 pub fn skipped_files<'a>(workspace: &Workspace, status: &'a FolderStatus) -> Vec<&'a SkippedFile> {
     let is_from_former = |file: &SkippedFile| {
         let mut devices = workspace.events.iter().map(|it| it.device);

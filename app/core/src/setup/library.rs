@@ -1,11 +1,13 @@
 //! Frameworks and crosswalks that were imported on this device.
 //!
-//! An imported framework can be chosen for a new assessment. Only then is it exchanged with other devices, as a part of
-//! the workspace. A crosswalk relates the requirements of two frameworks. It is never exchanged.
+//! An imported framework can be chosen for a new assessment. Only then is it exchanged with other
+//! devices, as a part of the workspace. A crosswalk relates the requirements of two frameworks. It
+//! is never exchanged.
 //!
-//! The files are in the folder of the workspace for which they were imported. Without any workspace they are in the
-//! data directory; the first workspace that is created adopts them. A framework is offered in other workspaces only if the
-//! user puts it into the [`profile_folder`], and never if it is confidential.
+//! The files are in the folder of the workspace for which they were imported. Without any workspace
+//! they are in the data directory; the first workspace that is created adopts them. A framework is
+//! offered in other workspaces only if the user puts it into the [`profile_folder`], and never if
+//! it is confidential.
 
 use std::{
     fs, io,
@@ -24,7 +26,8 @@ use crate::text::{advice::Advice, i18n::tr};
 const MAX_FILE_SIZE: u64 = 64 << 20;
 /// Maximum number of frameworks, and of crosswalks, that are read.
 const MAX_FILES: usize = 500;
-/// File extension of frameworks. Their files are called `ID-HASH.json`, with the beginning of the hash.
+/// File extension of frameworks. Their files are called `ID-HASH.json`, with the beginning of the
+/// hash.
 const FRAMEWORK_EXTENSION: &str = "json";
 /// Number of characters of a hash in the name of a file.
 const HASH_LENGTH: usize = 8;
@@ -42,17 +45,20 @@ pub struct FrameworkLibrary {
     pub problems: Vec<String>,
 }
 
-/// Returns the folder for everything that the user chose to share among the workspaces of this device.
+/// Returns the folder for everything that the user chose to share among the workspaces of this
+/// device.
 pub fn profile_folder(data_dir: &Path) -> PathBuf {
     data_dir.join("profile")
 }
 
-/// Returns the folders whose frameworks are offered in the workspace that has `workspace_folder`. The last one is its own.
+/// Returns the folders whose frameworks are offered in the workspace that has `workspace_folder`.
+/// The last one is its own.
 pub fn roots(data_dir: &Path, workspace_folder: Option<PathBuf>) -> Vec<PathBuf> {
     [profile_folder(data_dir), data_dir.to_owned()].into_iter().chain(workspace_folder).collect()
 }
 
-/// A framework that may leave its workspace. Frameworks are exported and shared only through this type.
+/// A framework that may leave its workspace. Frameworks are exported and shared only through this
+/// type.
 #[derive(Debug, Clone, Copy)]
 pub struct Shareable<'a>(&'a Framework);
 
@@ -111,8 +117,8 @@ fn library_folder(root: &Path) -> PathBuf {
     root.join("frameworks")
 }
 
-/// Reads the frameworks and crosswalks that were imported into `roots`: folders of workspaces, or the data directory.
-/// Damaged files are reported and don't affect the others.
+/// Reads the frameworks and crosswalks that were imported into `roots`: folders of workspaces, or
+/// the data directory. Damaged files are reported and don't affect the others.
 pub fn read_library(roots: &[PathBuf]) -> FrameworkLibrary {
     let mut library = read_matching(roots, |_name| true);
     for path in files_in(roots, CROSSWALK_EXTENSION).into_iter().take(MAX_FILES) {
@@ -124,8 +130,8 @@ pub fn read_library(roots: &[PathBuf]) -> FrameworkLibrary {
     library
 }
 
-/// Reads only the frameworks whose file name matches `wanted`, which is an id, a hash (or its beginning), or both
-/// as `ID-HASH`.
+/// Reads only the frameworks whose file name matches `wanted`, which is an id, a hash (or its
+/// beginning), or both as `ID-HASH`.
 pub fn read_named(roots: &[PathBuf], wanted: &str) -> FrameworkLibrary {
     let id_prefix = format!("{}-", file_name_part(wanted));
     let suffix = |hash: &str| format!("-{hash}.{FRAMEWORK_EXTENSION}");
@@ -138,7 +144,8 @@ pub fn read_named(roots: &[PathBuf], wanted: &str) -> FrameworkLibrary {
     })
 }
 
-/// Reads the frameworks whose file name `is_wanted` accepts; confidential ones only from the last of `roots`.
+/// Reads the frameworks whose file name `is_wanted` accepts; confidential ones only from the last
+/// of `roots`.
 fn read_matching(roots: &[PathBuf], is_wanted: impl Fn(&str) -> bool) -> FrameworkLibrary {
     let mut library = FrameworkLibrary::default();
     let own_folder = roots.last().map(|it| library_folder(it));
@@ -201,7 +208,8 @@ pub fn save_crosswalk(root: &Path, crosswalk: &Crosswalk) -> io::Result<PathBuf>
     save_new_file(&library_folder(root), &format!("{hash}.{CROSSWALK_EXTENSION}"), &bytes)
 }
 
-/// Saves `bytes` as the file `name` in `folder`, and returns its path. An existing file isn't changed.
+/// Saves `bytes` as the file `name` in `folder`, and returns its path. An existing file isn't
+/// changed.
 fn save_new_file(folder: &Path, name: &str, bytes: &[u8]) -> io::Result<PathBuf> {
     let path = folder.join(name);
     if !path.exists() {

@@ -13,7 +13,8 @@ use muster_system::machine_settings::MachineSettings;
 
 use crate::text::{advice, i18n::tr, labels};
 
-/// Returns the way to sync that a new organisation is offered. The computer's settings file can change it.
+/// Returns the way to sync that a new organisation is offered. The computer's settings file can
+/// change it.
 pub fn suggested_sync() -> DirectSync {
     if let Some(url) = &MachineSettings::current().suggested_relay {
         DirectSync::OwnRelay(Relay { url: url.clone(), token: None })

@@ -63,7 +63,8 @@ impl LeftBehind {
     }
 }
 
-/// Judges by the device that `member` used last, so that an abandoned computer is no reason to name them.
+/// Judges by the device that `member` used last, so that an abandoned computer is no reason to name
+/// them.
 fn is_left_behind(
     synced: &SyncedWorkspace,
     relay_move: &RelayMove,
@@ -74,8 +75,8 @@ fn is_left_behind(
     let Some((device, peer)) = devices.max_by_key(|(_, it)| (it.online, it.last_seen)) else {
         return false;
     };
-    // After the 30 days, a member who has been in touch since they began has been asked, and may have declined for good.
-    // One who has never connected sends by email, which still works.
+    // After the 30 days, a member who has been in touch since they began has been asked, and may
+    // have declined for good. One who has never connected sends by email, which still works.
     let has_had_chance = now >= relay_move.end()
         && (!peer.was_connected || peer.last_seen.is_some_and(|it| it > relay_move.at));
     synced.sync.switches.left_behind.contains(device) && !has_had_chance

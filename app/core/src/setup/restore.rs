@@ -1,4 +1,5 @@
-//! Using the recovery code: on a new device, to take over from a predecessor, or to become an owner.
+//! Using the recovery code: on a new device, to take over from a predecessor, or to become an
+//! owner.
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, MemberId, WorkspaceId},
@@ -32,12 +33,14 @@ use crate::{
 #[derive(Debug)]
 pub struct Restore(pub RestoreRequest);
 
-/// Returns whether `failure` asks the user to correct their name, or to confirm that they are a new owner.
+/// Returns whether `failure` asks the user to correct their name, or to confirm that they are a new
+/// owner.
 pub fn asks_for_owner(failure: &Advice) -> bool {
     failure.remedy == tr!("advice-restore-which-owner-remedy")
 }
 
-/// Returns whether `failure` says that the code has been replaced, so that the user may settle for an earlier state.
+/// Returns whether `failure` says that the code has been replaced, so that the user may settle for
+/// an earlier state.
 pub fn is_about_old_code(failure: &Advice) -> bool {
     failure.remedy == tr!("advice-restore-old-code-remedy")
 }
@@ -122,7 +125,8 @@ pub struct RestoreSummary {
     /// Whether the folder holds files that the code doesn't open.
     #[serde(skip)]
     has_locked_files: bool,
-    /// Whether records refer to others that are missing. Otherwise a dated copy may have replaced the damaged files.
+    /// Whether records refer to others that are missing. Otherwise a dated copy may have replaced
+    /// the damaged files.
     #[serde(skip)]
     has_gaps: bool,
 }
@@ -206,7 +210,8 @@ impl RestoreSummary {
     }
 }
 
-/// Returns the time of the latest answer, action or event, other than a restore and what this device wrote since.
+/// Returns the time of the latest answer, action or event, other than a restore and what this
+/// device wrote since.
 fn latest_change(workspace: &Workspace) -> Option<Timestamp> {
     let cards = workspace.members.values().flat_map(|it| &it.devices);
     let stand_ins = cards.filter(|it| it.recorder == Some(workspace.device)).map(|it| it.device);

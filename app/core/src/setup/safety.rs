@@ -1,5 +1,5 @@
-//! The safety of a workspace against the loss or theft of this device: findings for the status and `doctor`, and the
-//! moment at which Muster asks for a backup and protects the key.
+//! The safety of a workspace against the loss or theft of this device: findings for the status and
+//! `doctor`, and the moment at which Muster asks for a backup and protects the key.
 
 use std::path::{Path, PathBuf};
 
@@ -23,7 +23,8 @@ use crate::{
     },
 };
 
-/// Number of answers that are worth a backup by themselves: about an hour of work, far more than a first quick check.
+/// Number of answers that are worth a backup by themselves: about an hour of work, far more than a
+/// first quick check.
 const MANY_ANSWERS: usize = 50;
 
 /// A fact about the safety of a workspace on this device.
@@ -52,7 +53,8 @@ pub enum SafetyFinding {
 }
 
 impl SafetyFinding {
-    /// Judges a backup folder. `None` if it lacks only a code that is written down, which is a finding of its own.
+    /// Judges a backup folder. `None` if it lacks only a code that is written down, which is a
+    /// finding of its own.
     pub(crate) fn of_backup(synced: &SyncedWorkspace, folder: &FolderStatus) -> Option<Self> {
         let path = folder.path.clone();
         let safety = &synced.sync.safety;
@@ -128,7 +130,8 @@ impl SafetyFinding {
         }
     }
 
-    /// Returns the remedy if it lies outside Muster, and is therefore the same in the window and on the command line.
+    /// Returns the remedy if it lies outside Muster, and is therefore the same in the window and on
+    /// the command line.
     pub fn outside_remedy(&self) -> Option<&'static str> {
         match self {
             Self::BackupFailed(..) => Some(tr!("safety-failed-remedy")),
@@ -145,8 +148,8 @@ impl SafetyFinding {
     }
 }
 
-/// Returns whether the loss of `workspace` would hurt: it has a guest, an invitation, a colleague, a finished review or
-/// many answers.
+/// Returns whether the loss of `workspace` would hurt: it has a guest, an invitation, a colleague,
+/// a finished review or many answers.
 pub fn has_something_to_lose(workspace: &Workspace) -> bool {
     let mut reviews = workspace.reviews.values();
     let lanes = reviews.clone().flat_map(|it| it.lanes.values());
@@ -161,13 +164,14 @@ pub fn is_code_overdue(synced: &SyncedWorkspace) -> bool {
     shows_code_before_inviting(synced) && !synced.workspace.invites.is_empty()
 }
 
-/// Returns whether the recovery code is shown before an invitation is handed out. From then on others rely on the
-/// workspace, so the code must not stay on this device only.
+/// Returns whether the recovery code is shown before an invitation is handed out. From then on
+/// others rely on the workspace, so the code must not stay on this device only.
 pub fn shows_code_before_inviting(synced: &SyncedWorkspace) -> bool {
     synced.sync.safety.keeps_recovery_code && !example::is_example(&synced.workspace)
 }
 
-/// Returns the folders to restore from: the backup folders, or else the shared folders that are in use.
+/// Returns the folders to restore from: the backup folders, or else the shared folders that are in
+/// use.
 pub fn backup_folders(synced: &SyncedWorkspace) -> impl Iterator<Item = &FolderStatus> {
     let folders = &synced.sync.folders;
     let has_backup = folders.iter().any(|it| it.kind == FolderKind::Backup);
@@ -216,7 +220,8 @@ impl<'a> WorkspaceSafety<'a> {
         findings
     }
 
-    /// Returns the findings for a status line. Until there is something to lose, it only warns of a cloud folder.
+    /// Returns the findings for a status line. Until there is something to lose, it only warns of a
+    /// cloud folder.
     pub fn status(&self) -> Vec<SafetyFinding> {
         let mut findings = self.findings();
         if !self.is_at_stake() {
@@ -246,7 +251,8 @@ impl<'a> WorkspaceSafety<'a> {
                 self.suggests_backup()
                     && workspace.reviews.values().any(|it| it.state == ReviewState::Closed)
             }
-            // A keychain can be lost. The key and the code that could replace it must not go together.
+            // A keychain can be lost. The key and the code that could replace it must not go
+            // together.
             SafetyStep::KeyProtection => {
                 self.location.kind == DataFolderKind::UserDefault
                     && self.has_plain_key()
@@ -255,8 +261,9 @@ impl<'a> WorkspaceSafety<'a> {
         }
     }
 
-    /// Returns whether setting up a backup is the next step: there is work to lose, and an owner lacks the written code or
-    /// a folder to restore from. An owner who has no code at all creates one first.
+    /// Returns whether setting up a backup is the next step: there is work to lose, and an owner
+    /// lacks the written code or a folder to restore from. An owner who has no code at all creates
+    /// one first.
     pub fn suggests_backup(&self) -> bool {
         let sync = &self.synced.sync;
         self.is_at_stake()
@@ -264,14 +271,15 @@ impl<'a> WorkspaceSafety<'a> {
             && (sync.safety.keeps_recovery_code || self.needs_backup() && sync.folders.is_empty())
     }
 
-    /// Returns whether the user could restore from a backup, as an owner with the recovery code, and has no folder
-    /// for one.
+    /// Returns whether the user could restore from a backup, as an owner with the recovery code,
+    /// and has no folder for one.
     pub fn needs_backup(&self) -> bool {
         !self.has_backup_folder()
             && self.synced.workspace.may(Permission::ReplaceRecoveryCode).is_ok()
     }
 
-    /// Returns whether the key lies unprotected beside a portable program, and the user hasn't chosen that.
+    /// Returns whether the key lies unprotected beside a portable program, and the user hasn't
+    /// chosen that.
     pub fn needs_passphrase(&self) -> bool {
         self.location.kind == DataFolderKind::Portable
             && self.has_plain_key()
@@ -288,13 +296,15 @@ impl<'a> WorkspaceSafety<'a> {
         self.synced.sync.safety.key == KeyProtection::Plain
     }
 
-    /// A folder counts too, because the user relies on it, and it is useless without the recovery code.
+    /// A folder counts too, because the user relies on it, and it is useless without the recovery
+    /// code.
     fn is_at_stake(&self) -> bool {
         !self.synced.sync.folders.is_empty() || has_something_to_lose(&self.synced.workspace)
     }
 }
 
-/// Checks that `file`, which is to hold a recovery code, lies in none of `folders`. Links are followed.
+/// Checks that `file`, which is to hold a recovery code, lies in none of `folders`. Links are
+/// followed.
 pub fn check_code_file<'a>(
     file: &Path,
     folders: impl IntoIterator<Item = &'a Path>,

@@ -1,4 +1,5 @@
-//! Status from the age of receipts. A sync program that has stopped reports no error, so only time shows it.
+//! Status from the age of receipts. A sync program that has stopped reports no error, so only time
+//! shows it.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +23,8 @@ use crate::{
     text::{advice::Advice, day::format_day_of, i18n::tr, labels},
 };
 
-/// Time without a receipt after which Muster no longer assumes that changes travel. It is longer than a weekend.
+/// Time without a receipt after which Muster no longer assumes that changes travel. It is longer
+/// than a weekend.
 const MAX_SILENCE_MS: u64 = 3 * 24 * 3_600_000;
 
 /// Time without contact after which a new review may have begun.
@@ -41,7 +43,8 @@ pub struct Silence<'a> {
 }
 
 impl<'a> Silence<'a> {
-    /// Returns the time of the user's submission in `review`, if it has waited in a shared folder for too long.
+    /// Returns the time of the user's submission in `review`, if it has waited in a shared folder
+    /// for too long.
     pub fn uncollected_since(self, review: &Review) -> Option<Timestamp> {
         let stage = self.sync.deliveries.get(&review.id)?.stage;
         let (submitted, _) = review.lanes.get(&self.workspace.me?)?.submitted.as_ref()?;
@@ -54,8 +57,9 @@ impl<'a> Silence<'a> {
         self.silent_since(status.devices.iter().filter_map(|it| self.sync.peers.get(it)))
     }
 
-    /// Returns the time since which nothing has come from `member`, if that is long ago and the user collects their
-    /// answers in `review`. Time before they were asked, or before their device was admitted, doesn't count.
+    /// Returns the time since which nothing has come from `member`, if that is long ago and the
+    /// user collects their answers in `review`. Time before they were asked, or before their device
+    /// was admitted, doesn't count.
     pub fn member_silent_since(self, review: &Review, member: &Member) -> Option<Timestamp> {
         if !self.is_awaited(review, member) || peers(self.sync, member).any(|it| it.online) {
             return None;
@@ -81,8 +85,8 @@ impl<'a> Silence<'a> {
         Some(last)
     }
 
-    /// Returns the time of the last report by another device, if that is long ago. For a user who can't lead a review, only
-    /// facilitators count, because the news comes from them.
+    /// Returns the time of the last report by another device, if that is long ago. For a user who
+    /// can't lead a review, only facilitators count, because the news comes from them.
     pub fn out_of_touch_since(self) -> Option<Timestamp> {
         let sources = self
             .workspace
@@ -92,7 +96,8 @@ impl<'a> Silence<'a> {
         self.silent_since(sources.flat_map(|it| peers(self.sync, it)))
     }
 
-    /// Tells a respondent that `review`, the latest one here, may have been overtaken while this device was out of touch.
+    /// Tells a respondent that `review`, the latest one here, may have been overtaken while this
+    /// device was out of touch.
     pub fn describe_outdated(self, review: &Review) -> Option<String> {
         if self.workspace.is_facilitating() {
             return None;
@@ -148,7 +153,8 @@ impl<'a> Silence<'a> {
         ))
     }
 
-    /// Names those whom the user has invited to answer, and who haven't been heard from days into `review`.
+    /// Names those whom the user has invited to answer, and who haven't been heard from days into
+    /// `review`.
     fn describe_silent_invitees(self, review: &Review) -> Option<Advice> {
         let unused = self
             .workspace
@@ -172,8 +178,8 @@ impl<'a> Silence<'a> {
         })
     }
 
-    /// Names the members with a file in a shared folder that can't be read. A file that may still be on its way counts
-    /// only while the user waits for its author's answers in `review`.
+    /// Names the members with a file in a shared folder that can't be read. A file that may still
+    /// be on its way counts only while the user waits for its author's answers in `review`.
     pub fn describe_unreadable(self, review: &Review) -> Option<Advice> {
         let shared = self.sync.folders.iter().filter(|it| it.kind == FolderKind::Shared);
         // The user can settle this alone, whoever wrote the files.
@@ -198,7 +204,8 @@ impl<'a> Silence<'a> {
         Some(Advice::new(headline, tr!("delivery-unreadable-remedy")))
     }
 
-    /// Returns an owner who joined before the user, if the user is one too and so may be their successor.
+    /// Returns an owner who joined before the user, if the user is one too and so may be their
+    /// successor.
     fn earlier_owner(self) -> Option<&'a Member> {
         let me = self.workspace.owners().find(|it| Some(it.id) == self.workspace.me)?;
         self.workspace.owners().find(|it| it.seniority < me.seniority)

@@ -24,14 +24,16 @@ pub fn format_of_device(sync: &SyncState, device: DeviceId) -> Option<OtherForma
     peer.other_format
 }
 
-/// Returns the same for the device that `member` used last, so that an abandoned computer is no reason to name them.
+/// Returns the same for the device that `member` used last, so that an abandoned computer is no
+/// reason to name them.
 pub fn format_of_member(sync: &SyncState, member: &Member) -> Option<OtherFormat> {
     let devices = sync.peers.iter().filter(|(_, it)| it.member == member.id);
     let (device, _) = devices.max_by_key(|(_, it)| (it.online, it.last_seen))?;
     format_of_device(sync, *device)
 }
 
-/// Asks the user to update, or names those who have to. A respondent is told only if no facilitator is left to sync with.
+/// Asks the user to update, or names those who have to. A respondent is told only if no facilitator
+/// is left to sync with.
 pub fn describe_needed_update(synced: &SyncedWorkspace) -> Option<Advice> {
     let SyncedWorkspace { workspace, sync } = synced;
     if let Some(joining) = &sync.joining {

@@ -44,7 +44,8 @@ impl Advice {
         Self { headline: headline.into(), remedy: remedy.into() }
     }
 
-    /// Like [`Self::new`] for a fault in Muster itself. It asks for a report if the package names a `repository`.
+    /// Like [`Self::new`] for a fault in Muster itself. It asks for a report if the package names a
+    /// `repository`.
     pub fn for_bug(headline: impl Into<String>, remedy: &str) -> Self {
         Self::new(headline, with_report_request(remedy, env!("CARGO_PKG_REPOSITORY")))
     }
@@ -445,10 +446,11 @@ pub enum RemovedAuthor<'a> {
     Device,
 }
 
-/// Returns a warning, without its full stop, if the exchange before a removal failed, reached no device or didn't
-/// finish. `exchange` is the result of `NodeHandle::sync_before_removal`.
+/// Returns a warning, without its full stop, if the exchange before a removal failed, reached no
+/// device or didn't finish. `exchange` is the result of `NodeHandle::sync_before_removal`.
 ///
-/// After the removal, changes of `author` count only if this device, an owner or a facilitator had received them.
+/// After the removal, changes of `author` count only if this device, an owner or a facilitator had
+/// received them.
 pub fn on_sync_before_removal(
     workspace: &Workspace,
     exchange: &Result<Option<SyncSummary>, Advice>,

@@ -20,7 +20,8 @@ pub fn format_near_day(day: Date, today: Date) -> String {
     text.trim_end_matches(&format!(" {}", today.parts().0)).to_owned()
 }
 
-/// Returns the time since `then` in words. `then` is the clock of the author's device, which may be wrong.
+/// Returns the time since `then` in words. `then` is the clock of the author's device, which may be
+/// wrong.
 pub fn format_ago(then: Timestamp, now: Timestamp) -> String {
     let minutes = now.0.saturating_sub(then.0) / 60_000;
     match minutes {
@@ -48,8 +49,8 @@ pub fn format_span(from: Date, to: Date) -> String {
     }
 }
 
-/// Parses a day as [`parse_day`] does, or one relative to `today`: `tomorrow`, `in 2 weeks`, `3 days ago`. A month
-/// means its last day.
+/// Parses a day as [`parse_day`] does, or one relative to `today`: `tomorrow`, `in 2 weeks`,
+/// `3 days ago`. A month means its last day.
 pub fn parse_relative_day(text: &str, today: Date) -> Option<Date> {
     let lower = text.trim().to_lowercase();
     let parts: Vec<&str> = lower.split_whitespace().collect();
@@ -77,17 +78,19 @@ pub fn parse_relative_day(text: &str, today: Date) -> Option<Date> {
     }
 }
 
-/// Parses a due date as [`parse_relative_day`] does, or as the end of a month, quarter or year: `March`, `end of Q2`.
-/// Without a year, it is the next one.
+/// Parses a due date as [`parse_relative_day`] does, or as the end of a month, quarter or year:
+/// `March`, `end of Q2`. Without a year, it is the next one.
 pub fn parse_due_day(text: &str, today: Date) -> Option<Date> {
-    // A day of the last two months is more likely meant as overdue than for next year, so it needs its year.
+    // A day of the last two months is more likely meant as overdue than for next year, so it needs
+    // its year.
     let ahead = today..=today.plus_months(10)?;
     parse_period_end(text, today)
         .or_else(|| parse_relative_day(text, today))
         .or_else(|| parse_without_year(text, &ahead))
 }
 
-/// Parses the day of a check as [`parse_relative_day`] does. Within the last five months, it needs no year.
+/// Parses the day of a check as [`parse_relative_day`] does. Within the last five months, it needs
+/// no year.
 pub fn parse_past_day(text: &str, today: Date) -> Option<Date> {
     let recent = today.plus_months(-5)?..=today;
     parse_relative_day(text, today).or_else(|| parse_without_year(text, &recent))
@@ -98,7 +101,8 @@ fn parse_without_year(text: &str, range: &RangeInclusive<Date>) -> Option<Date> 
     years.filter_map(|it| parse_day(&format!("{text} {it}"))).find(|it| range.contains(it))
 }
 
-/// Parses a month, a quarter, a half-year or a year, and returns its last day. `mid March` is the 15th.
+/// Parses a month, a quarter, a half-year or a year, and returns its last day. `mid March` is the
+/// 15th.
 fn parse_period_end(text: &str, today: Date) -> Option<Date> {
     let lower = text.to_lowercase();
     let mut words: Vec<&str> = lower.split(|it: char| !it.is_alphanumeric()).collect();
@@ -171,7 +175,8 @@ pub fn end_of_month(day: Date, months: i64) -> Option<Date> {
     Some(Date::of_days(next.days_since_epoch() - 1))
 }
 
-/// Returns both days that a text like `01/03/2027` can mean, the one with the day first before the other.
+/// Returns both days that a text like `01/03/2027` can mean, the one with the day first before the
+/// other.
 pub fn parse_ambiguous_day(text: &str) -> Option<[Date; 2]> {
     let day_first = parse_day(&text.replace('/', "."))?;
     let (year, month, day) = day_first.parts();

@@ -1,4 +1,5 @@
-//! The number of a person's questions and the time that they need. Every page and message takes both from here.
+//! The number of a person's questions and the time that they need. Every page and message takes
+//! both from here.
 
 use std::fmt;
 
@@ -7,7 +8,8 @@ use muster_scoring::framework::{Framework, Node};
 
 use crate::text::i18n::{self, tr};
 
-/// The work of answering, displayed as `8 questions · about 10 minutes`. Optional questions aren't part of it.
+/// The work of answering, displayed as `8 questions · about 10 minutes`. Optional questions aren't
+/// part of it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Workload {
     pub questions: usize,

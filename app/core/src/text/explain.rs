@@ -1,7 +1,9 @@
-//! Sentences for values of the model and of the sync crate: results, events, refusals, warnings and import problems.
+//! Sentences for values of the model and of the sync crate: results, events, refusals, warnings and
+//! import problems.
 //!
-//! The sentences here are translated, and the command line prints them in English. For import problems, the model
-//! also has `Display` texts in English. Tests check that the English translations equal these texts.
+//! The sentences here are translated, and the command line prints them in English. For import
+//! problems, the model also has `Display` texts in English. Tests check that the English
+//! translations equal these texts.
 
 mod clause;
 mod conditions;

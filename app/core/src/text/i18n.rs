@@ -1,15 +1,17 @@
-//! Translations of the texts of window and reports: `tr!` returns a message in the current language.
+//! Translations of the texts of window and reports: `tr!` returns a message in the current
+//! language.
 //!
-//! Messages are Fluent files in `assets/locales`, one per area. Each key begins with the name of its file. English is
-//! complete, and is the fallback for messages that another language lacks. Only the area `errors` has no English
-//! messages: see `tr_or!`.
+//! Messages are Fluent files in `assets/locales`, one per area. Each key begins with the name of
+//! its file. English is complete, and is the fallback for messages that another language lacks.
+//! Only the area `errors` has no English messages: see `tr_or!`.
 //! A test checks that each key in the sources exists in every
 //! language with the same arguments, and that each message is used.
 //!
-//! **Invariant:** a language other than English applies only inside [`with_locale`], which the window
-//! wraps around each frame, and on the window's worker threads after [`set_locale`]. The command line is
-//! always in English. A report or a sheet of answers has the language that was chosen for it. Texts of
-//! frameworks aren't messages: [`Framework::in_language`] and `workspace_language` translate them.
+//! **Invariant:** a language other than English applies only inside [`with_locale`], which the
+//! window wraps around each frame, and on the window's worker threads after [`set_locale`]. The
+//! command line is always in English. A report or a sheet of answers has the language that was
+//! chosen for it. Texts of frameworks aren't messages: [`Framework::in_language`] and
+//! `workspace_language` translate them.
 //!
 //! [`Framework::in_language`]: muster_scoring::framework::Framework::in_language
 
@@ -36,8 +38,8 @@ thread_local! {
 /// Position in [`Locale::ALL`]. The pseudo locale comes after its end.
 static GLOBAL_LOCALE: AtomicUsize = AtomicUsize::new(0);
 
-/// Returns a message in the current language: `tr!("home-title")` is a `&'static str`, formatted once;
-/// `tr!("bundles-n-people", n = 3)` is a `String`.
+/// Returns a message in the current language: `tr!("home-title")` is a `&'static str`, formatted
+/// once; `tr!("bundles-n-people", n = 3)` is a `String`.
 ///
 /// Arguments are texts or numbers; a number also selects the plural form.
 #[macro_export]
@@ -51,8 +53,8 @@ macro_rules! tr {
 }
 pub use tr;
 
-/// Returns a message of the area `errors` in the current language, or else the English sentence that is given:
-/// `tr_or!("errors-import-not-csv", fault, why = why)`.
+/// Returns a message of the area `errors` in the current language, or else the English sentence
+/// that is given: `tr_or!("errors-import-not-csv", fault, why = why)`.
 ///
 /// This is for errors of `model` and `sync` whose English sentence is their `Display` text.
 #[macro_export]

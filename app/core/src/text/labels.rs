@@ -57,9 +57,11 @@ pub fn sealed_note(workspace: &Workspace, review: &Review) -> Option<&'static st
     workspace.has_sealed_answers(review.id).then(|| tr!("labels-own-sealed"))
 }
 
-/// Returns a sentence for each member whose conflicting answers aren't in the list of conflicts to resolve.
+/// Returns a sentence for each member whose conflicting answers aren't in the list of conflicts to
+/// resolve.
 ///
-/// Either the answers are hidden until the reveal, or the reveal has already fixed which of them counts.
+/// Either the answers are hidden until the reveal, or the reveal has already fixed which of them
+/// counts.
 pub fn unlisted_conflicts(workspace: &Workspace) -> Vec<String> {
     let title =
         |review: ReviewId| workspace.reviews.get(&review).map_or("", |it| it.title.as_str());
@@ -105,7 +107,8 @@ pub fn role_of(member: &Member) -> &'static str {
     role(member.role)
 }
 
-/// Returns the name of `member` without any mark; the first digits of the id if the name is unknown.
+/// Returns the name of `member` without any mark; the first digits of the id if the name is
+/// unknown.
 pub fn member_name(workspace: &Workspace, member: MemberId) -> String {
     workspace.members.get(&member).map_or_else(|| member.short(), |it| it.name.clone())
 }
@@ -115,7 +118,8 @@ pub fn author_name(workspace: &Workspace, author: Option<MemberId>) -> String {
     author.map_or_else(|| tr!("labels-somebody").to_owned(), |it| member_name(workspace, it))
 }
 
-/// Names the imported table whose levels are in the lane of `member`; `None` if the lane holds a person's answers.
+/// Names the imported table whose levels are in the lane of `member`; `None` if the lane holds a
+/// person's answers.
 pub fn source_name(review: &Review, member: MemberId) -> Option<String> {
     review.is_source(member).then(|| match review.settings.judged(&JudgementKey::Source) {
         Some(JudgementValue::Source { file, .. }) => tr!("labels-source", file = file),
@@ -123,7 +127,8 @@ pub fn source_name(review: &Review, member: MemberId) -> Option<String> {
     })
 }
 
-/// Returns the name under which the lane of `member` is shown: theirs, or that of the table that they imported.
+/// Returns the name under which the lane of `member` is shown: theirs, or that of the table that
+/// they imported.
 pub fn lane_name(workspace: &Workspace, review: &Review, member: MemberId) -> String {
     source_name(review, member).unwrap_or_else(|| member_name(workspace, member))
 }
@@ -177,7 +182,8 @@ pub fn capitalize(text: &str) -> String {
     characters.next().map_or_else(String::new, |it| it.to_uppercase().chain(characters).collect())
 }
 
-/// Returns `text` for the middle of a sentence, with a lower-case first letter if the language requires it.
+/// Returns `text` for the middle of a sentence, with a lower-case first letter if the language
+/// requires it.
 pub fn lower_first(text: &str) -> String {
     // The first word may be a noun.
     if i18n::current_locale().conventions().capitalizes_nouns {
@@ -227,7 +233,8 @@ pub fn role_means(role: Role) -> &'static str {
     }
 }
 
-/// Returns the scope of `review`. If the workspace has several assessments, the assessment's title comes first.
+/// Returns the scope of `review`. If the workspace has several assessments, the assessment's title
+/// comes first.
 pub fn scope(workspace: &Workspace, review: &Review) -> String {
     let Some(assessment) = workspace.assessments.get(&review.assessment) else {
         return String::new();
@@ -244,8 +251,8 @@ pub fn review_and_scope(workspace: &Workspace, review: &Review) -> String {
     if scope.is_empty() { review.title.clone() } else { format!("{} · {scope}", review.title) }
 }
 
-/// Returns the title of a review for a sentence: `“2026 H2”`. It adds the id if another review has the same title, and
-/// the assessment if there are several.
+/// Returns the title of a review for a sentence: `“2026 H2”`. It adds the id if another review has
+/// the same title, and the assessment if there are several.
 pub fn review_title(workspace: &Workspace, review: &Review) -> String {
     let is_namesake = |it: &Review| it.id != review.id && is_same_name(&it.title, &review.title);
     let mut title = tr!("labels-quoted", text = &review.title);
@@ -304,7 +311,8 @@ pub fn secrecy_means(secrecy: Secrecy) -> &'static str {
     }
 }
 
-/// Returns the options of `scale` that are levels, lowest first: without “not applicable” and “not answered”.
+/// Returns the options of `scale` that are levels, lowest first: without “not applicable” and “not
+/// answered”.
 pub fn scale_levels(scale: &Scale) -> Vec<&OptionId> {
     scale.numbered_levels().map(|(_, level)| &level.id).collect()
 }
@@ -314,7 +322,8 @@ pub fn level_number(framework: &Framework, question: &Node, option: &OptionId) -
     framework.scale_of(question)?.level_number(option)
 }
 
-/// Returns the position of `option` among the levels of `question`, from 0, and the number of levels.
+/// Returns the position of `option` among the levels of `question`, from 0, and the number of
+/// levels.
 pub fn level_at(
     framework: &Framework,
     question: &Node,
@@ -378,7 +387,8 @@ pub fn describe_full_answer(
     if answer.note.is_empty() { text } else { format!("{text}: {}", answer.note) }
 }
 
-/// Describes an agreed answer and the way in which the group reached it: `level 4, Managed, agreed`.
+/// Describes an agreed answer and the way in which the group reached it:
+/// `level 4, Managed, agreed`.
 pub fn describe_agreed_value(
     framework: &Framework,
     question: Option<&Node>,
@@ -443,8 +453,8 @@ pub fn describe_answer_briefly(
     }
 }
 
-/// Returns the label for the basis of an answer: claimed, documented or tested. A test without `evidence` is shown as
-/// the respondent's own statement.
+/// Returns the label for the basis of an answer: claimed, documented or tested. A test without
+/// `evidence` is shown as the respondent's own statement.
 pub fn describe_basis<T>(basis: AnswerBasis, evidence: &[T]) -> String {
     match basis {
         AnswerBasis::Claimed => tr!("labels-basis-claimed").to_owned(),
@@ -557,7 +567,8 @@ pub fn finding_field(field: FindingField) -> &'static str {
     }
 }
 
-/// Returns the words that a facilitator wrote into a part of the judgement; “taken back” if there are none.
+/// Returns the words that a facilitator wrote into a part of the judgement; “taken back” if there
+/// are none.
 pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
     match value {
         Some(JudgementValue::Text(text) | JudgementValue::Summary { text, .. }) => text.clone(),
@@ -602,7 +613,8 @@ pub fn node_name(framework: &Framework, node: &Node) -> String {
     if node.is_question() || text.is_empty() { short_name(node) } else { text.to_owned() }
 }
 
-/// Returns the searchable text of a question besides its short title: its id, its wording, its help and its levels.
+/// Returns the searchable text of a question besides its short title: its id, its wording, its help
+/// and its levels.
 pub fn question_search_text(framework: &Framework, question: &Node) -> String {
     let texts = [&question.text, &question.guidance].into_iter().chain(question.anchors.values());
     let texts = texts.map(|it| framework.localized(it));
@@ -639,7 +651,8 @@ pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &Acti
     text.unwrap_or_else(|| tr!("labels-nothing").to_owned())
 }
 
-/// Names the finding that an action addresses by its number, with the level that the action aims at.
+/// Names the finding that an action addresses by its number, with the level that the action aims
+/// at.
 fn describe_addressed(
     workspace: &Workspace,
     framework: &Framework,
@@ -683,7 +696,8 @@ pub fn question_name(framework: &Framework, id: &NodeId) -> String {
     framework.node(id).map_or_else(|| id.to_string(), short_name)
 }
 
-/// Returns the reference of a question with its short title, or the reference alone if the title is a whole sentence.
+/// Returns the reference of a question with its short title, or the reference alone if the title is
+/// a whole sentence.
 pub fn question_label(framework: &Framework, id: &NodeId) -> String {
     match framework.node(id) {
         Some(it) if is_short_title(framework.short_title(it)) => question_subject(framework, it),
@@ -735,7 +749,8 @@ pub fn node_title(framework: &Framework, node: &NodeId) -> String {
     if text.is_empty() { node.to_string() } else { text }
 }
 
-/// Describes the targets of a closed review that were changed since the closing; `None` if there are none.
+/// Describes the targets of a closed review that were changed since the closing; `None` if there
+/// are none.
 pub fn later_targets(framework: &Framework, review: &Review) -> Option<String> {
     let at_closing = review.settings.targets_at_closing.as_ref()?;
     let current = review.settings.targets();
@@ -816,7 +831,8 @@ pub fn format_figure(value: &Exact) -> String {
     if short.is_empty() || short == "-" { "0".to_owned() } else { i18n::format_decimal(short) }
 }
 
-/// Formats a score with up to one decimal place. It is rounded down, so it never seems to reach a limit that it misses.
+/// Formats a score with up to one decimal place. It is rounded down, so it never seems to reach a
+/// limit that it misses.
 pub fn format_rounded_down(value: &Exact) -> String {
     format_figure(&value.rounded_down(1))
 }
@@ -827,12 +843,14 @@ pub(crate) fn round_beside_limit(value: &Exact, limit: Option<&Exact>) -> Exact 
     value.rounded_down(if is_finer { 2 } else { 1 })
 }
 
-/// Returns whether the levels of `question` are known by their labels, such as “Not met”, and not by numbers.
+/// Returns whether the levels of `question` are known by their labels, such as “Not met”, and not
+/// by numbers.
 pub fn has_named_levels(framework: &Framework, question: &Node) -> bool {
     framework.scale_of(question).is_some_and(|scale| scale.levels().any(|it| it.met.is_some()))
 }
 
-/// Formats the level `number` of `question`, or names that level. A fraction is named by the level below it.
+/// Formats the level `number` of `question`, or names that level. A fraction is named by the level
+/// below it.
 pub fn format_level(framework: &Framework, question: &Node, number: &Exact) -> String {
     let levels = framework.scale_of(question).into_iter().flat_map(Scale::numbered_levels);
     match levels.take_while(|(it, _)| Exact::count(*it) <= *number).last() {
@@ -850,8 +868,8 @@ pub fn share_of_range(value: &Exact, range: Option<&(Exact, Exact)>) -> Option<f
     (value - low).checked_div(&span).map(|it| it.for_drawing())
 }
 
-/// Returns a number with its noun in English: `1 person`, `3 people`. The window uses messages with plural
-/// forms instead.
+/// Returns a number with its noun in English: `1 person`, `3 people`. The window uses messages with
+/// plural forms instead.
 pub fn count(n: usize, one: &str, many: &str) -> String {
     if n == 1 { format!("1 {one}") } else { format!("{n} {many}") }
 }
@@ -923,7 +941,8 @@ pub fn describe_evidence(piece: &Evidence) -> String {
     format!("{} ({})", file.name, parts.join(", "))
 }
 
-/// Longest text that counts as a short title, in characters. Imported frameworks may have only whole sentences.
+/// Longest text that counts as a short title, in characters. Imported frameworks may have only
+/// whole sentences.
 const MAX_SUBJECT: usize = 50;
 
 /// Returns whether `title` is short enough to be quoted in a sentence or a heading.

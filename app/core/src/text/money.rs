@@ -35,8 +35,8 @@ const REGIONS: [(&str, &str); 22] = [
     ("ZAR", "ZA"),
 ];
 
-/// Returns the currency of a cost that is typed without one: that of the other costs in `plan`, or for the first, that of
-/// the computer's region. `None` if the plan has several.
+/// Returns the currency of a cost that is typed without one: that of the other costs in `plan`, or
+/// for the first, that of the computer's region. `None` if the plan has several.
 pub fn default_currency(plan: Option<&ActionPlan>) -> Option<Currency> {
     if let Some(plan) = plan
         && plan.work().any(|it| it.cost.is_some())
@@ -48,7 +48,8 @@ pub fn default_currency(plan: Option<&ActionPlan>) -> Option<Currency> {
     currency_of_locale(&locale.or_else(muster_system::desktop::language).unwrap_or_default())
 }
 
-/// Returns the currency of a locale such as `de_CH.UTF-8`; the euro for any region that isn't listed.
+/// Returns the currency of a locale such as `de_CH.UTF-8`; the euro for any region that isn't
+/// listed.
 fn currency_of_locale(locale: &str) -> Option<Currency> {
     let parts: Vec<&str> = locale.split(['_', '-', '.', '@']).skip(1).collect();
     let listed =
@@ -87,7 +88,8 @@ pub fn describe_total(total: &CostTotal) -> Option<String> {
     }
 }
 
-/// Parses an amount in the current language; `None` for a blank text. `default` applies if it names no currency.
+/// Parses an amount in the current language; `None` for a blank text. `default` applies if it names
+/// no currency.
 ///
 /// # Errors
 ///

@@ -17,8 +17,8 @@ use muster_model::{
 
 use crate::text::{day::format_day_of, explain, i18n::tr, labels};
 
-/// Returns whether `event` is announced to every member. A revocation is announced only if it names another member as
-/// the device's user.
+/// Returns whether `event` is announced to every member. A revocation is announced only if it names
+/// another member as the device's user.
 fn is_news(event: &HistoryLine) -> bool {
     event.reject_reason.is_none()
         && matches!(
@@ -40,7 +40,8 @@ fn is_news(event: &HistoryLine) -> bool {
         )
 }
 
-/// Returns whether `event` is bookkeeping, or a step that Collect shows anyway. It isn't worth a message.
+/// Returns whether `event` is bookkeeping, or a step that Collect shows anyway. It isn't worth a
+/// message.
 pub fn is_routine(event: &HistoryLine) -> bool {
     event.reject_reason.is_none()
         && matches!(
@@ -56,7 +57,8 @@ pub fn is_routine(event: &HistoryLine) -> bool {
         )
 }
 
-/// Returns a sentence for each announced event by other people that is in `current` and not in `before`.
+/// Returns a sentence for each announced event by other people that is in `current` and not in
+/// `before`.
 pub fn describe_new_events(before: &Workspace, current: &Workspace) -> Vec<String> {
     if before.events.len() >= current.events.len() {
         return Vec::new();
@@ -87,7 +89,8 @@ pub fn describe_new_events(before: &Workspace, current: &Workspace) -> Vec<Strin
     current.events.iter().filter(is_new).map(describe).collect()
 }
 
-/// Describes an event, and calls its author by their present name: a review is often started before its owner has one.
+/// Describes an event, and calls its author by their present name: a review is often started before
+/// its owner has one.
 pub fn describe_event(workspace: &Workspace, line: &HistoryLine) -> String {
     let mut event = line.what.clone();
     if let Some(author) = line.by.and_then(|it| workspace.members.get(&it))
@@ -123,8 +126,8 @@ pub fn describe_side_effects(before: &Workspace, current: &Workspace) -> Vec<Str
     sentences
 }
 
-/// Describes how the result of a closed `review` differs from that in `before`, and names the members who signed the
-/// old result.
+/// Describes how the result of a closed `review` differs from that in `before`, and names the
+/// members who signed the old result.
 fn describe_changed_result(
     before: &Workspace,
     current: &Workspace,
@@ -163,8 +166,8 @@ fn describe_changed_result(
     Some(sentence)
 }
 
-/// Explains that the member who joined with `device` has nothing to answer, because every review is closed and none
-/// was assigned to them; otherwise `None`.
+/// Explains that the member who joined with `device` has nothing to answer, because every review is
+/// closed and none was assigned to them; otherwise `None`.
 pub fn describe_missed_assignment(workspace: &Workspace, device: DeviceId) -> Option<String> {
     let mut invites = workspace.invites.values();
     let invite = invites.find(|it| it.joined.iter().any(|(joined, _)| *joined == device))?;

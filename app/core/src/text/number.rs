@@ -6,8 +6,8 @@ use muster_scoring::framework::OpenAnswerKind;
 
 use super::i18n;
 
-/// Parses a typed number as the command line and sheets do. Returns `None` if it isn't a number or is ambiguous, such
-/// as `1,500`. In German, `1.500` is ambiguous too.
+/// Parses a typed number as the command line and sheets do. Returns `None` if it isn't a number or
+/// is ambiguous, such as `1,500`. In German, `1.500` is ambiguous too.
 pub fn parse_typed_number(text: &str) -> Option<Exact> {
     let parse = |text: &str| sheet::parse_number_answer(&OpenAnswerKind::Number, text);
     let point_may_group =

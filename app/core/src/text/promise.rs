@@ -22,8 +22,8 @@ pub fn describe_with_drafts(secrecy: Secrecy) -> String {
     format!("{} {}", tr!("ask-promise-drafts"), describe(secrecy))
 }
 
-/// Returns the promise to the user, or the one that they read out to `guest`. There is none in a closed review, or for
-/// a user who works alone and so chooses all readers.
+/// Returns the promise to the user, or the one that they read out to `guest`. There is none in a
+/// closed review, or for a user who works alone and so chooses all readers.
 pub fn for_user(workspace: &Workspace, review: &Review, guest: Option<MemberId>) -> Option<String> {
     if workspace.is_alone() {
         return None;
@@ -49,7 +49,8 @@ pub fn describe_interview() -> String {
     format!("{} {}", tr!("ask-promise-interview"), tr!("ask-promise-reports"))
 }
 
-/// Explains why the user sees other people's levels in `review` without their words; `None` for a reader of notes.
+/// Explains why the user sees other people's levels in `review` without their words; `None` for a
+/// reader of notes.
 pub fn describe_unread_notes(workspace: &Workspace, review: &Review) -> Option<&'static str> {
     (!workspace.reads_notes() && !review.is_secret()).then(|| tr!("notes-unread"))
 }

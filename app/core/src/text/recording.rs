@@ -1,4 +1,5 @@
-//! Sentences about answers that members recorded for guests, for the window, the command line and reports.
+//! Sentences about answers that members recorded for guests, for the window, the command line and
+//! reports.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +12,8 @@ use muster_scoring::answer::{AnswerRoute, Recording};
 
 use crate::text::{i18n::tr, labels};
 
-/// Describes the route of an answer, the member who recorded it, and the date on which the guest answered.
+/// Describes the route of an answer, the member who recorded it, and the date on which the guest
+/// answered.
 pub fn describe(route: AnswerRoute, by: &str, date: Date) -> String {
     tr!("labels-recording", route = name_route(route), name = by, day = labels::format_day(date))
 }
@@ -30,8 +32,8 @@ pub fn describe_change(name: &str) -> String {
     tr!("labels-changed-by", name = name)
 }
 
-/// Returns the guests whose answers count in `review`, with the members who recorded them; `None` if there
-/// are none.
+/// Returns the guests whose answers count in `review`, with the members who recorded them; `None`
+/// if there are none.
 pub fn list_guests(review: &Review, name: &dyn Fn(MemberId) -> String) -> Option<String> {
     let mut guests = Vec::new();
     for lane in review.lanes.values() {

@@ -16,7 +16,8 @@ pub fn describe_late_work(work: &LateWork) -> String {
     tr!("removals-late-work", name = &work.name)
 }
 
-/// Lists the steps that count with `work`, in a full sentence; `None` if it has only answers, notes and decisions.
+/// Lists the steps that count with `work`, in a full sentence; `None` if it has only answers, notes
+/// and decisions.
 pub fn describe_late_steps(work: &LateWork) -> Option<String> {
     let steps: Vec<String> = work.steps.iter().take(MAX_STEPS).map(describe_event).collect();
     let more = work.steps.len() - steps.len();

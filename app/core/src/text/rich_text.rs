@@ -1,8 +1,8 @@
 //! Parses comments and notes as a small subset of Markdown.
 //!
-//! Bold, italics, code, lists, quotes and links are recognised. Headings become bold lines, images become
-//! their description and address, and HTML stays text. Nothing is loaded. A text that is too expensive to
-//! parse stays as written.
+//! Bold, italics, code, lists, quotes and links are recognised. Headings become bold lines, images
+//! become their description and address, and HTML stays text. Nothing is loaded. A text that is too
+//! expensive to parse stays as written.
 
 use std::sync::Arc;
 
@@ -105,7 +105,8 @@ impl FormattedText {
     }
 }
 
-/// Returns `text` with its markup reduced to list and quote marks, for single lines and files without formatting.
+/// Returns `text` with its markup reduced to list and quote marks, for single lines and files
+/// without formatting.
 pub fn plain_text(text: &str) -> String {
     let line = |it: &FormattedLine| {
         let marker = match it.marker {

@@ -38,7 +38,8 @@ pub fn left_on_device(node_state: &NodeState, workspace: WorkspaceId) -> Vec<Str
     left.map(step_notice).collect()
 }
 
-/// Names the folders that keep erased content, because they can't be used now or wait for a decision.
+/// Names the folders that keep erased content, because they can't be used now or wait for a
+/// decision.
 pub fn left_in_folders(sync: &SyncState) -> Vec<String> {
     let unreachable = sync.folders.iter().filter(|it| it.problem.is_some());
     let mut left: Vec<String> = unreachable

@@ -8,7 +8,8 @@ use muster_system::machine_settings::download_address;
 
 use super::{advice::Advice, i18n::tr, labels};
 
-/// Adds the [`download_address`], if there is one, to a `sentence` that asks for an update. A full stop stays at the end.
+/// Adds the [`download_address`], if there is one, to a `sentence` that asks for an update. A full
+/// stop stays at the end.
 pub fn with_download_address(sentence: &str) -> String {
     let Some(url) = download_address() else { return sentence.to_owned() };
     let text = sentence.trim_end_matches('.');
@@ -52,7 +53,8 @@ pub fn describe_newer_review(workspace: &Workspace, review: &Review) -> Option<A
     Some(Advice::new(headline, with_download_address(tr!("versions-review-newer-remedy"))))
 }
 
-/// Counts the unknown entries of each author, for `muster verify`. The sentences have no full stops.
+/// Counts the unknown entries of each author, for `muster verify`. The sentences have no full
+/// stops.
 pub fn describe_unreadable(workspace: &Workspace) -> Vec<String> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for entries in &workspace.compatibility.unreadable {

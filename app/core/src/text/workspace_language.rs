@@ -1,7 +1,7 @@
 //! A workspace with framework texts in another language.
 //!
-//! **Invariant:** only texts differ. Ids, figures, hashes and fingerprints are those of the workspace as it was
-//! computed.
+//! **Invariant:** only texts differ. Ids, figures, hashes and fingerprints are those of the
+//! workspace as it was computed.
 
 use std::sync::Arc;
 
@@ -23,8 +23,8 @@ pub struct TranslatedWorkspace<'a> {
 
 /// Returns `workspace` with framework texts in `language`, in English where a framework lacks it.
 ///
-/// A result contains texts of questions, so every review is scored again. `last` is the previous translation
-/// into the same language; reviews that haven't changed since are reused from it.
+/// A result contains texts of questions, so every review is scored again. `last` is the previous
+/// translation into the same language; reviews that haven't changed since are reused from it.
 pub fn translate_workspace(
     workspace: &Workspace,
     language: &str,
@@ -70,7 +70,8 @@ fn translate_erased_names(workspace: &mut Workspace, language: &str) {
     }
 }
 
-/// Scores `review` with the framework of `translation`; `None` if the translation didn't change that framework.
+/// Scores `review` with the framework of `translation`; `None` if the translation didn't change
+/// that framework.
 fn translate_review(
     workspace: &Workspace,
     review: &Arc<Review>,

@@ -1,4 +1,5 @@
-//! Files that ask members for their answers: a mail for each member, and a calendar reminder for the due day.
+//! Files that ask members for their answers: a mail for each member, and a calendar reminder for
+//! the due day.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -121,7 +122,8 @@ fn name_sync_file(context: RequestContext<'_>, recipient: &str, bytes: &[u8]) ->
     }
 }
 
-/// Returns the file of `mail`, and then a copy of its attachment for programs that can't send that file.
+/// Returns the file of `mail`, and then a copy of its attachment for programs that can't send that
+/// file.
 pub(crate) fn files_of_mail(
     name: &str,
     mail: OutgoingMail,
@@ -163,7 +165,8 @@ pub(super) fn compose_new_relay(
     compose_shared(context, &shared, members, sync_files, &mut BTreeSet::new())
 }
 
-/// Groups `members` into the recipients of one text: guests, those with Muster, and each one without an address.
+/// Groups `members` into the recipients of one text: guests, those with Muster, and each one
+/// without an address.
 pub(crate) fn group_recipients(
     context: RequestContext<'_>,
     members: &[MemberId],
@@ -247,8 +250,8 @@ pub fn compose_sheets(
         .collect()
 }
 
-/// Writes files to the folder for requests and removes those written before. One that a mail program holds open stays,
-/// and a new file of its name gets a number.
+/// Writes files to the folder for requests and removes those written before. One that a mail
+/// program holds open stays, and a new file of its name gets a number.
 pub fn replace(folder: &Path, files: &[OutgoingFile]) -> io::Result<Vec<PathBuf>> {
     fs::create_dir_all(folder)?;
     for entry in fs::read_dir(folder)? {

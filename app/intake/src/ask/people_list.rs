@@ -1,4 +1,5 @@
-//! Reads names, email addresses and job titles from a list that was typed, or pasted from a mail program or a spreadsheet.
+//! Reads names, email addresses and job titles from a list that was typed, or pasted from a mail
+//! program or a spreadsheet.
 
 use muster_base::{language::COMMON_WORDS, names::is_same_name};
 use muster_core::people::add_people::ListedPerson;
@@ -21,7 +22,8 @@ pub fn parse_person(text: &str) -> ListedPerson {
     }
 }
 
-/// Returns the people in `text`, each once. A person who has a line of their own may have a job title after the name.
+/// Returns the people in `text`, each once. A person who has a line of their own may have a job
+/// title after the name.
 pub fn parse(text: &str) -> Vec<ListedPerson> {
     let filled = text.trim_start_matches('\u{feff}').lines().filter(|it| !it.trim().is_empty());
     let delimiter = filled.clone().next().and_then(delimiter_of_heading).unwrap_or('\t');
@@ -31,7 +33,8 @@ pub fn parse(text: &str) -> Vec<ListedPerson> {
     for line in &lines {
         let (rest, titles) = split_titles(line);
         if lines.len() > 1 && rest.matches(',').count() == 1 && !rest.contains(['@', ';']) {
-            // In a list with one person on each line, the comma stands between surname and first name.
+            // In a list with one person on each line, the comma stands between surname and first
+            // name.
             all.push(listed(Contact { name: clean_name(&rest), address: String::new() }, &titles));
         } else if let [person] = parse_people(&rest).as_slice() {
             all.push(listed(person.clone(), &titles));
@@ -63,7 +66,8 @@ fn listed(contact: Contact, titles: &[&str]) -> ListedPerson {
     // Security comes first, because its lead often works in another department.
     let area =
         titles.iter().filter_map(|it| Area::of_title(it)).min_by_key(|it| *it != Area::Security);
-    // A table also has cells such as a staff number, so a cell that looks like a job title goes first.
+    // A table also has cells such as a staff number, so a cell that looks like a job title goes
+    // first.
     let words = titles.iter().filter(|it| it.contains(char::is_alphabetic));
     let title = words.min_by_key(|it| (Area::of_title(it) != area, !is_job_title(it)));
     let title = title.map(|it| clean_title(it)).unwrap_or_default();
@@ -141,7 +145,8 @@ fn has_heading(rows: &[Vec<&str>]) -> bool {
     address_in(first).is_none() && first.iter().enumerate().any(is_label)
 }
 
-/// Returns the column whose addresses resemble the names most, if rows have several. Another may be a manager's.
+/// Returns the column whose addresses resemble the names most, if rows have several. Another may be
+/// a manager's.
 fn find_address_column(rows: &[Vec<&str>], name_columns: &[usize]) -> Option<usize> {
     let sample = rows.iter().find(|row| row.iter().filter(|it| is_address(it)).count() > 1)?;
     let resembles = |row: &[&str], column: usize| {

@@ -18,13 +18,14 @@ use muster_scoring::{
 
 use crate::mail::reply::{AnswerForm, AskedLevel, AskedQuestion, AskedQuestions};
 
-/// Maximum length of the title in an answer line, in characters. Mail programs would wrap a longer line.
+/// Maximum length of the title in an answer line, in characters. Mail programs would wrap a longer
+/// line.
 const MAX_PROMPT_TITLE: usize = 48;
 /// The same for name and title together, if last time's level follows them.
 const MAX_BEFORE_LEVEL: usize = 50;
 
-/// Returns the empty line for an answer, `S1 Budget:`. It ends without a space, after which mail programs would join it
-/// with the next line.
+/// Returns the empty line for an answer, `S1 Budget:`. It ends without a space, after which mail
+/// programs would join it with the next line.
 pub(crate) fn answer_line(
     framework: &Framework,
     question: &Node,
@@ -35,8 +36,9 @@ pub(crate) fn answer_line(
     if title.is_empty() || title == name { format!("{name}:") } else { format!("{name} {title}:") }
 }
 
-/// Returns the title of a question in its answer line. One without levels says what to write instead.
-/// The `last` level stands before the colon, so that a reply which only quotes the line doesn't answer it.
+/// Returns the title of a question in its answer line. One without levels says what to write
+/// instead. The `last` level stands before the colon, so that a reply which only quotes the line
+/// doesn't answer it.
 fn prompt_title(framework: &Framework, question: &Node, last: Option<&AnswerValue>) -> String {
     if let Some(AnswerValue::Option(level)) = last
         && let Some(number) = framework.scale_of(question).and_then(|it| it.level_number(level))
@@ -74,14 +76,16 @@ fn shortened_title(framework: &Framework, question: &Node, length: usize) -> Str
     format!("{} …", beginning.rsplit_once(' ').map_or(beginning.as_str(), |(first, _)| first))
 }
 
-/// Returns the numbers and names of a question's levels in one line, as requests had it up to version 0.4.
+/// Returns the numbers and names of a question's levels in one line, as requests had it up to
+/// version 0.4.
 pub(crate) fn legend(framework: &Framework, question: &Node) -> Option<String> {
     let levels = framework.scale_of(question)?.numbered_levels();
     let names: Vec<String> = levels.map(|(number, it)| level_name(framework, number, it)).collect();
     Some(tr!("ask-earlier-legend", levels = names.join(", ")))
 }
 
-/// Returns the names of questions in mails: the reference, or the id if several questions share a reference.
+/// Returns the names of questions in mails: the reference, or the id if several questions share a
+/// reference.
 pub(crate) fn question_names(framework: &Framework) -> BTreeMap<&NodeId, &str> {
     let questions = framework.questions();
     let mut uses: BTreeMap<&str, usize> = BTreeMap::new();
@@ -98,7 +102,8 @@ pub(crate) fn question_names(framework: &Framework) -> BTreeMap<&NodeId, &str> {
         .collect()
 }
 
-/// Returns the lines for a question in a mail: its text, then its levels or the number that it takes.
+/// Returns the lines for a question in a mail: its text, then its levels or the number that it
+/// takes.
 pub(crate) fn question_lines(framework: &Framework, question: &Node, name: &str) -> Vec<String> {
     let mut lines = vec![format!("{name}  {}", framework.localized(&question.text))];
     let Some(scale) = framework.scale_of(question) else {
@@ -143,7 +148,8 @@ fn level_name(framework: &Framework, number: usize, choice: &ScaleOption) -> Str
 
 /// Returns the line with the answer of the previous review: `Last time: 3 = Defined`.
 ///
-/// Texts and numbers get no such line: in a reply that quotes it, it couldn't be told from a new answer.
+/// Texts and numbers get no such line: in a reply that quotes it, it couldn't be told from a new
+/// answer.
 pub(crate) fn last_answer_line(
     framework: &Framework,
     question: &Node,
@@ -162,7 +168,8 @@ pub(crate) fn last_answer_line(
     Some(tr!("ask-last-time", answer = answer))
 }
 
-/// Returns the line with the `level` of an earlier decision or check, which follows the last answer.
+/// Returns the line with the `level` of an earlier decision or check, which follows the last
+/// answer.
 pub(crate) fn standing_line(
     framework: &Framework,
     question: &Node,
@@ -175,8 +182,8 @@ pub(crate) fn standing_line(
     Some(tr!("ask-last-decided", answer = level_name(framework, number, choice)))
 }
 
-/// Returns all lines that [`last_answer_line`], [`standing_line`] and [`legend`] can return, in every language.
-/// `translated` has the framework in each of [`Locale::ALL`].
+/// Returns all lines that [`last_answer_line`], [`standing_line`] and [`legend`] can return, in
+/// every language. `translated` has the framework in each of [`Locale::ALL`].
 fn level_lines(translated: &[Arc<Framework>]) -> BTreeSet<String> {
     let lines_of = |framework: &Framework| {
         let lines = framework.questions().into_iter().flat_map(|question| {
@@ -204,7 +211,8 @@ pub(crate) fn prepare_questions(framework: &Arc<Framework>) -> AskedQuestions {
     prepare_questions_with(framework, &[])
 }
 
-/// Like [`prepare_questions`], for requests that also contain `own_texts`: openings and names of facilitators.
+/// Like [`prepare_questions`], for requests that also contain `own_texts`: openings and names of
+/// facilitators.
 pub(crate) fn prepare_questions_with(
     framework: &Arc<Framework>,
     own_texts: &[String],

@@ -1,4 +1,5 @@
-//! Requests to the members who still have questions to answer: a mail for each, and a reminder for the due day.
+//! Requests to the members who still have questions to answer: a mail for each, and a reminder for
+//! the due day.
 
 use std::{collections::BTreeMap, io, sync::Arc};
 
@@ -69,7 +70,8 @@ impl RequestContext<'_> {
         assessment.map_or("", |it| it.title.as_str())
     }
 
-    /// Returns whether a guest gets their questions in a sheet: they are many, or this way was chosen.
+    /// Returns whether a guest gets their questions in a sheet: they are many, or this way was
+    /// chosen.
     pub(crate) fn attaches_sheet(&self, respondent: &MissingRespondent<'_>) -> bool {
         let is_chosen = self.requests.route(respondent.member.id) == Some(AnswerRoute::Sheet);
         let required = required_questions(self.framework, &respondent.questions);
@@ -225,8 +227,8 @@ pub fn default_opening(workspace: &Workspace, review: &Review) -> String {
     format!("{}\n\n{}", tr!("ask-intro", title = title, review = &review.title), tr!("ask-purpose"))
 }
 
-/// Writes questions below the titles of their dimensions, each with its levels, the last answer and its answer line.
-/// `framework` is in the language of the mail.
+/// Writes questions below the titles of their dimensions, each with its levels, the last answer and
+/// its answer line. `framework` is in the language of the mail.
 pub(crate) fn write_questions(
     framework: &Framework,
     questions: &[&Node],
@@ -251,7 +253,8 @@ pub(crate) fn write_questions(
         let mut lines = question_text::question_lines(framework, question, name);
         let answer = last.get(&question.id);
         let standing = answer.and_then(|_| standing_line(question));
-        // The answer line has last time's level, so it is only repeated for comparison with a decision.
+        // The answer line has last time's level, so it is only repeated for comparison with a
+        // decision.
         let in_words = answer.filter(|it| it.option().is_none() || standing.is_some());
         lines.extend(
             in_words.and_then(|it| question_text::last_answer_line(framework, question, it)),

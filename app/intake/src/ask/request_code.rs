@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use muster_sync::format::request_book::{CODE_CHARACTERS, RequestBook, SentRequest};
 
-/// Maximum number of different words of a text that are compared with the codes. A long mail could otherwise try
-/// millions of codes at once.
+/// Maximum number of different words of a text that are compared with the codes. A long mail could
+/// otherwise try millions of codes at once.
 const MAX_GUESSES: usize = 100;
 
 /// Codes of the requests that were sent.

@@ -1,4 +1,5 @@
-//! Mails that are the same for many people: the link to a form, the thanks with the result, and the news of another relay.
+//! Mails that are the same for many people: the link to a form, the thanks with the result, and the
+//! news of another relay.
 
 use std::collections::BTreeMap;
 
@@ -47,7 +48,8 @@ impl RequestContext<'_> {
         RequestText { subject, body: paragraphs.join("\n\n") }
     }
 
-    /// Lists each section with its time and all its people, so that a reminder doesn't tell who is late.
+    /// Lists each section with its time and all its people, so that a reminder doesn't tell who is
+    /// late.
     fn describe_sections(&self, form: &FormOutline) -> String {
         if let [section] = &form.parts[..] {
             return tr!("ask-time", time = self.describe_time(section));

@@ -1,4 +1,5 @@
-//! A survey structure with tabs between its values. A condition shows each question only to the sections that have it.
+//! A survey structure with tabs between its values. A condition shows each question only to the
+//! sections that have it.
 //!
 //! Source: <https://www.limesurvey.org/manual/Tab_Separated_Value_survey_structure>.
 
@@ -80,7 +81,8 @@ pub(super) fn write(form: &FormContent) -> String {
     file
 }
 
-/// Returns a code of letters and digits that begins with a letter: the reference, if that is possible.
+/// Returns a code of letters and digits that begins with a letter: the reference, if that is
+/// possible.
 fn unique_code(question: &FormQuestion, taken: &mut BTreeSet<String>) -> String {
     let mut code: String = question.reference.chars().filter(char::is_ascii_alphanumeric).collect();
     if !code.starts_with(char::is_alphabetic) {

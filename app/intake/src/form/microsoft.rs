@@ -1,8 +1,11 @@
-//! A Word document for Quick Import in Microsoft Forms: numbered questions with lettered choices, as plain paragraphs.
+//! A Word document for Quick Import in Microsoft Forms: numbered questions with lettered choices,
+//! as plain paragraphs.
 //!
-//! Quick Import takes titles, choices and text fields, but no branching. So each field also names its section.
+//! Quick Import takes titles, choices and text fields, but no branching. So each field also names
+//! its section.
 //!
-//! Source: <https://support.microsoft.com/en-us/forms/convert-a-word-or-pdf-form-or-quiz-to-microsoft-forms>.
+//! Source:
+//! <https://support.microsoft.com/en-us/forms/convert-a-word-or-pdf-form-or-quiz-to-microsoft-forms>.
 
 use muster_core::text::{advice::Advice, i18n::tr};
 use muster_report::{PlainParagraph, write_plain_docx};

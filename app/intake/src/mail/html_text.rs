@@ -1,6 +1,7 @@
 //! Converts an HTML mail to the text that its reader sees, with `>` before each quoted line.
 //!
-//! Struck-out text counts as withdrawn. Hidden text is returned separately, so that the user can be told about it.
+//! Struck-out text counts as withdrawn. Hidden text is returned separately, so that the user can be
+//! told about it.
 //!
 //! **Invariant:** time and memory are at most proportional to the length of the HTML.
 
@@ -131,7 +132,8 @@ impl HtmlConverter {
         self.end_implied(&name);
         let parent = self.current_style();
         let style = parent.of_child(&name, tag);
-        // A line break inside a quotation still belongs to it, so the line has the depth of the parent.
+        // A line break inside a quotation still belongs to it, so the line has the depth of the
+        // parent.
         let place = MailStyle { quotes: parent.quotes, ..style };
         match name.as_str() {
             "br" => self.write(place, TextLines::break_line),
@@ -245,7 +247,8 @@ impl HtmlConverter {
         self.with_hidden.add_text(content, style);
     }
 
-    /// Makes a change of the layout, such as a line break, in the texts in which an element with `style` takes space.
+    /// Makes a change of the layout, such as a line break, in the texts in which an element with
+    /// `style` takes space.
     fn write(&mut self, style: MailStyle, change: impl Fn(&mut TextLines, usize)) {
         if !style.is_hidden {
             change(&mut self.shown, style.quotes);

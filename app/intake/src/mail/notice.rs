@@ -1,4 +1,5 @@
-//! Mails that say something about a person without answering: bounces, absence notices and refusals.
+//! Mails that say something about a person without answering: bounces, absence notices and
+//! refusals.
 //!
 //! Bounces and absence notices are recognised by their headers. Only the user can tell a refusal.
 
@@ -131,8 +132,8 @@ pub(crate) fn add_notices(
     }
 }
 
-/// Returns the lines of a delivery report (RFC 3464) that name recipients for whom delivery has failed; `None` if `mail`
-/// has no such report. A delay is no failure.
+/// Returns the lines of a delivery report (RFC 3464) that name recipients for whom delivery has
+/// failed; `None` if `mail` has no such report. A delay is no failure.
 fn failed_recipients(mail: &ReceivedMail) -> Option<String> {
     let mut texts = mail
         .attachments

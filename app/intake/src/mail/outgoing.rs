@@ -22,7 +22,8 @@ pub struct MailLink {
 }
 
 impl MailLink {
-    /// Returns whether the link is too long even without the text, so that recipients would be lost.
+    /// Returns whether the link is too long even without the text, so that recipients would be
+    /// lost.
     pub fn is_too_long(&self) -> bool {
         self.url.len() > MAX_LINK
     }
@@ -33,7 +34,8 @@ impl MailLink {
 pub struct OutgoingMail {
     /// Name of the recipient.
     pub name: String,
-    /// Address of the recipient; empty if unknown. Several are separated by commas, and get blind copies.
+    /// Address of the recipient; empty if unknown. Several are separated by commas, and get blind
+    /// copies.
     pub address: String,
     pub text: RequestText,
     /// A workbook with the questions, an invitation or a sync file.
@@ -76,7 +78,8 @@ impl OutgoingMail {
         String::from_utf8_lossy(&bytes).into_owned()
     }
 
-    /// Returns a link that opens the mail in programs that can't send such a file. It carries no attachment.
+    /// Returns a link that opens the mail in programs that can't send such a file. It carries no
+    /// attachment.
     pub fn to_link(&self) -> MailLink {
         let address = percent_encode(&self.address).replace("%40", "@").replace("%2C%20", ",");
         let subject = percent_encode(&self.text.subject);

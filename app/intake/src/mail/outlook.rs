@@ -1,4 +1,5 @@
-//! Mails as Outlook for Windows saves them: `.msg`, a compound file with a stream for each property.
+//! Mails as Outlook for Windows saves them: `.msg`, a compound file with a stream for each
+//! property.
 //!
 //! Sources: MS-OXPROPS for the ids of properties, and MS-OXMSG for the file,
 //! <https://learn.microsoft.com/en-us/openspecs/exchange_server_protocols/ms-oxmsg/b046868c-9fbf-41ae-9ffb-8de2bd4eec82>.
@@ -65,7 +66,8 @@ fn read_message(
     if subject.is_none() && plain.is_none() && html.is_none() {
         return Err(MailError::Damaged);
     }
-    // Mails from the internet also have the original header, with the sender’s address and the time.
+    // Mails from the internet also have the original header, with the sender’s address and the
+    // time.
     let headers = file
         .text(folder, HEADERS)
         .and_then(|it| mail::read(it.as_bytes()).ok())
@@ -119,7 +121,8 @@ fn read_message(
     Ok(mail)
 }
 
-/// Decodes the HTML body. Outlook stores it in the sender's encoding; if that isn't UTF-8, Windows-1252 is assumed.
+/// Decodes the HTML body. Outlook stores it in the sender's encoding; if that isn't UTF-8,
+/// Windows-1252 is assumed.
 fn decode_html(bytes: &[u8]) -> Cow<'_, str> {
     str::from_utf8(bytes).map_or_else(|_| encoding_rs::WINDOWS_1252.decode(bytes).0, Cow::Borrowed)
 }
@@ -127,8 +130,8 @@ fn decode_html(bytes: &[u8]) -> Cow<'_, str> {
 /// A saved mail. Each property is a stream whose name has the number and type of the property.
 struct MessageFile<'a> {
     streams: CompoundFile<Cursor<&'a [u8]>>,
-    /// Number of bytes that may still be read; `None` after too many. Streams can share their sectors, so together they
-    /// can be far longer than the file.
+    /// Number of bytes that may still be read; `None` after too many. Streams can share their
+    /// sectors, so together they can be far longer than the file.
     remaining: Option<u64>,
     /// Number of parts so far, including those of attached mails.
     parts: usize,
@@ -158,7 +161,8 @@ impl MessageFile<'_> {
 
     /// Returns the time of delivery, in milliseconds since 1970.
     fn delivered_ms(&mut self, folder: &str) -> Option<u64> {
-        // After a header, which is shorter in an attached mail, each property of fixed length has 16 bytes: its id, then its value.
+        // After a header, which is shorter in an attached mail, each property of fixed length has
+        // 16 bytes: its id, then its value.
         let properties = self.bytes(&format!("{folder}__properties_version1.0"))?;
         let header = if folder == "/" { 32 } else { 24 };
         let mut entries = properties.get(header..)?.chunks_exact(16);
@@ -233,7 +237,8 @@ mod tests {
         file.flush().unwrap();
         let mut bytes = file.into_inner().into_inner();
         assert_eq!(read(&bytes).unwrap().attachments.len(), 3);
-        // An entry of the directory has 128 bytes. It begins with the name, and ends with first sector and length.
+        // An entry of the directory has 128 bytes. It begins with the name, and ends with first
+        // sector and length.
         let name: Vec<u8> = name.encode_utf16().flat_map(u16::to_le_bytes).collect();
         let entries: Vec<usize> =
             (0..bytes.len()).step_by(128).filter(|at| bytes[*at..].starts_with(&name)).collect();

@@ -1,10 +1,11 @@
 //! Parser for replies to a mail with questions.
 //!
-//! A guest fills in the answer lines of the quoted mail (`S1: 3, two vacancies`), or types such lines above it. The
-//! parser finds the words for each question. A line is either read, or open with a reason. The user settles the open
-//! ones in the preview.
+//! A guest fills in the answer lines of the quoted mail (`S1: 3, two vacancies`), or types such
+//! lines above it. The parser finds the words for each question. A line is either read, or open
+//! with a reason. The user settles the open ones in the preview.
 //!
-//! **Invariant:** the quoted mail itself contains no answers, however a mail program wrapped or quoted it.
+//! **Invariant:** the quoted mail itself contains no answers, however a mail program wrapped or
+//! quoted it.
 
 mod line_text;
 mod merge;
@@ -101,7 +102,8 @@ pub(crate) struct ParsedReply {
 }
 
 impl ParsedReply {
-    /// Lists the answers of `other`, a version of the reply that mail programs don't show, unless this one has them too.
+    /// Lists the answers of `other`, a version of the reply that mail programs don't show, unless
+    /// this one has them too.
     pub(crate) fn add_hidden(&mut self, asked: &AskedQuestions, other: Self) {
         for answer in other.answers.into_iter().filter(|it| it.doubt.is_none()) {
             let is_shown = self

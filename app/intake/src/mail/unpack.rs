@@ -1,4 +1,5 @@
-//! Takes Muster's own files out of saved emails, so that opening an email is the same as opening its attachment.
+//! Takes Muster's own files out of saved emails, so that opening an email is the same as opening
+//! its attachment.
 
 use std::{
     io,
@@ -26,7 +27,8 @@ pub struct UnpackedFiles {
 }
 
 impl UnpackedFiles {
-    /// Sorts files and the content of folders. Anything unreadable is among the others, whose reader says why.
+    /// Sorts files and the content of folders. Anything unreadable is among the others, whose
+    /// reader says why.
     ///
     /// # Errors
     ///
@@ -62,7 +64,8 @@ impl UnpackedFiles {
         Ok(all)
     }
 
-    /// Adds the files that the emails at `path` carry. Returns whether each of them had one, and so needs no further reading.
+    /// Adds the files that the emails at `path` carry. Returns whether each of them had one, and so
+    /// needs no further reading.
     fn unpack(&mut self, path: &Path) -> io::Result<bool> {
         let name = path.to_string_lossy();
         if !path.is_file() || !super::has_extension(&name, &["eml", "emlx", "msg", "mbox"]) {
@@ -108,7 +111,8 @@ fn is_own(file: &AttachedFile) -> bool {
     kind_of_content(&file.bytes).or_else(|| FileKind::of(Path::new(&file.name))).is_some()
 }
 
-/// Returns whether `mail` has a sheet, or a line such as `L1: 3`. Muster's emails with a sync file have neither.
+/// Returns whether `mail` has a sheet, or a line such as `L1: 3`. Muster's emails with a sync file
+/// have neither.
 fn may_have_answers(mail: &ReceivedMail) -> bool {
     let is_answer = |line: &str| {
         line.trim_start_matches(['>', ' ']).split_once(':').is_some_and(|(code, _)| {

@@ -1,7 +1,8 @@
 //! Limits on the work that reading replies may take.
 //!
-//! Each parser limits one text or sheet, but a file can hold thousands of them, and a folder thousands of files. So
-//! every step is charged to its file and to the whole import. The unit is roughly a byte of memory.
+//! Each parser limits one text or sheet, but a file can hold thousands of them, and a folder
+//! thousands of files. So every step is charged to its file and to the whole import. The unit is
+//! roughly a byte of memory.
 
 use muster_formats::answers::sheet;
 use muster_scoring::answer::AnswerValue;
@@ -65,7 +66,8 @@ impl ReadingBudget {
         self.spend(REFUSED_COST);
     }
 
-    /// Charges what was read. Many cells of a small workbook can share a long text, and one line can have many answers.
+    /// Charges what was read. Many cells of a small workbook can share a long text, and one line
+    /// can have many answers.
     pub(crate) fn spend_on_result(&mut self, response: &ReceivedResponse) -> bool {
         let answers = response.answers.iter().map(|answer| {
             let entry = &answer.entry;

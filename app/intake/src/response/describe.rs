@@ -55,7 +55,8 @@ pub fn outdated(preview: &PreviewedResponse) -> Option<String> {
     (!parts.is_empty()).then(|| parts.join(", "))
 }
 
-/// Names the person whom a response is from or about. Until that is known, its address or file stands for them.
+/// Names the person whom a response is from or about. Until that is known, its address or file
+/// stands for them.
 pub fn sender_name(workspace: &Workspace, response: &ReceivedResponse) -> String {
     let member = response.respondent.or(response.context.notices.first().map(|it| it.member));
     match member {
@@ -65,7 +66,8 @@ pub fn sender_name(workspace: &Workspace, response: &ReceivedResponse) -> String
     }
 }
 
-/// Names the file of a response and, for a mail, its sender: “reply.eml, sent from ben@example.com (“Ben Adler”)”.
+/// Names the file of a response and, for a mail, its sender: “reply.eml, sent from ben@example.com
+/// (“Ben Adler”)”.
 ///
 /// The address comes first, because the name can imitate one.
 pub fn origin(response: &ReceivedResponse) -> String {
@@ -126,7 +128,8 @@ pub fn obstacle(workspace: &Workspace, preview: &PreviewedResponse) -> Option<St
     })
 }
 
-/// Describes an answer that would be replaced: “S2 Is there enough capacity?: level 5, Optimizing → level 3, Defined”.
+/// Describes an answer that would be replaced: “S2 Is there enough capacity?: level 5, Optimizing →
+/// level 3, Defined”.
 pub fn replaced_answer(framework: &Framework, change: &AnswerChange) -> String {
     let [before, after] = [change.before.as_ref(), Some(&change.after)]
         .map(|it| describe_with_details(framework, change, it));

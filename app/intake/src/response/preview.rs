@@ -47,25 +47,29 @@ pub struct PreviewedResponse {
     pub changes: Vec<AnswerChange>,
     /// Number of answers that an earlier import or interview already recorded.
     pub same: usize,
-    /// Those of them that are stored again with this reply's later time, so that no reply in between replaces them.
+    /// Those of them that are stored again with this reply's later time, so that no reply in
+    /// between replaces them.
     #[serde(skip)]
     pub confirmed: Vec<AnswerChange>,
-    /// Received answers that may be older than the recorded ones or than the review, and those to questions that the
-    /// person wasn't asked. They are imported only with the user's consent.
+    /// Received answers that may be older than the recorded ones or than the review, and those to
+    /// questions that the person wasn't asked. They are imported only with the user's consent.
     pub outdated: Vec<AnswerChange>,
     /// Whether the answers are the user's own. They aren't submitted by the import.
     pub is_own: bool,
-    /// Whether every required question of the respondent has an answer after the import, so that the answers are submitted.
+    /// Whether every required question of the respondent has an answer after the import, so that
+    /// the answers are submitted.
     pub is_complete: bool,
     /// Number of answers that repeat those of the previous review.
     pub repeated: usize,
-    /// Number of answers that [`ReceivedResponse::keep_rest`] would add. Of several replies of one person, only the last has any.
+    /// Number of answers that [`ReceivedResponse::keep_rest`] would add. Of several replies of one
+    /// person, only the last has any.
     pub rest: usize,
     /// Parts that weren't read.
     pub unread: Vec<UnreadLine>,
     /// A row for each question that the response speaks about.
     pub rows: Vec<PreviewRow>,
-    /// Blank rows for the respondent's other unanswered questions, for answers that were given in prose or on paper.
+    /// Blank rows for the respondent's other unanswered questions, for answers that were given in
+    /// prose or on paper.
     #[serde(skip)]
     pub blank_rows: Vec<PreviewRow>,
 }
@@ -146,7 +150,8 @@ pub enum IntakeObstacle {
 }
 
 impl IntakePreview {
-    /// Compares responses with all answers that were ever recorded, so that importing a file again changes nothing.
+    /// Compares responses with all answers that were ever recorded, so that importing a file again
+    /// changes nothing.
     pub fn with_history(
         workspace: &Workspace,
         history: &GuestHistory,
@@ -200,7 +205,8 @@ impl IntakePreview {
             .count()
     }
 
-    /// Returns the intent that records the changes of all responses, and submits the answers of those who are done.
+    /// Returns the intent that records the changes of all responses, and submits the answers of
+    /// those who are done.
     pub fn intent(&self) -> ImportReplies {
         let complete = self.responses.iter().filter(|it| it.is_complete);
         ImportReplies {
@@ -210,8 +216,8 @@ impl IntakePreview {
         }
     }
 
-    /// Returns the original of each response as evidence for the first answer that it changes. Attach them after
-    /// [`Self::intent`] is written.
+    /// Returns the original of each response as evidence for the first answer that it changes.
+    /// Attach them after [`Self::intent`] is written.
     pub fn originals(&self) -> Vec<AttachedFile> {
         self.responses.iter().filter_map(PreviewedResponse::original).collect()
     }
@@ -222,7 +228,8 @@ impl PreviewedResponse {
         self.changes.iter().chain(&self.confirmed)
     }
 
-    /// Returns the intent that records the changes; `None` if there are none, or if the response can't be imported.
+    /// Returns the intent that records the changes; `None` if there are none, or if the response
+    /// can't be imported.
     fn recording(&self) -> Option<RecordAnswers> {
         let is_recorded = self.obstacle.is_none() && self.answers_to_store().next().is_some();
         let guest = self.response.respondent.filter(|_| is_recorded)?;
@@ -390,7 +397,8 @@ impl RecordedAnswers<'_> {
         preview
     }
 
-    /// Returns whether `response` repeats the answer of an earlier reply while answers are collected.
+    /// Returns whether `response` repeats the answer of an earlier reply while answers are
+    /// collected.
     fn confirms(&self, response: &ReceivedResponse, change: &AnswerChange) -> bool {
         let sent = change.before.as_ref().and_then(|it| it.recording?.sent);
         let review = self.workspace.reviews.get(&response.review);
@@ -419,7 +427,8 @@ impl RecordedAnswers<'_> {
         }
     }
 
-    /// Returns the state of a row, and the answer that it would record. `None` for a row that says nothing.
+    /// Returns the state of a row, and the answer that it would record. `None` for a row that says
+    /// nothing.
     fn decide(
         &self,
         response: &ReceivedResponse,
@@ -482,8 +491,8 @@ impl RecordedAnswers<'_> {
         Some((state, Some(after)))
     }
 
-    /// Returns last time's answers to the questions that are still unanswered after `response`, without their notes.
-    /// A question that the response mentions gets an open line instead.
+    /// Returns last time's answers to the questions that are still unanswered after `response`,
+    /// without their notes. A question that the response mentions gets an open line instead.
     fn rest(&self, response: &ReceivedResponse) -> Vec<ReceivedAnswer> {
         let review = self.workspace.reviews.get(&response.review);
         let Some((review, member)) = review.zip(response.respondent) else { return Vec::new() };
@@ -506,8 +515,8 @@ impl RecordedAnswers<'_> {
         rest
     }
 
-    /// Returns the answers of a response together with `rest`, and blank answers for the respondent's other unanswered
-    /// questions.
+    /// Returns the answers of a response together with `rest`, and blank answers for the
+    /// respondent's other unanswered questions.
     fn complete_answers(
         &self,
         response: &ReceivedResponse,
@@ -526,7 +535,8 @@ impl RecordedAnswers<'_> {
         for answer in answers.iter_mut().filter(|it| it.choice.is_none() && !it.repeats_last) {
             let id = answer.question.clone();
             let Some((value, question)) = last.get(&id).zip(framework.node(&id)) else { continue };
-            // Muster has filled in the sheet, so the words that came with it may be newer than the cell.
+            // Muster has filled in the sheet, so the words that came with it may be newer than the
+            // cell.
             if response.route == AnswerRoute::Sheet
                 && answer.entry.value.as_ref() == Some(value)
                 && let Some(words) = self.mentions.get(&(member, review.id, id.clone()))
@@ -548,8 +558,8 @@ impl RecordedAnswers<'_> {
         (answers, blank)
     }
 
-    /// Returns whether the import should submit the respondent's answers: every required question has one, and they are either
-    /// changed by this response or not yet submitted.
+    /// Returns whether the import should submit the respondent's answers: every required question
+    /// has one, and they are either changed by this response or not yet submitted.
     fn is_complete(&self, preview: &PreviewedResponse) -> bool {
         let response = &preview.response;
         let review = self.workspace.reviews.get(&response.review);
@@ -582,7 +592,8 @@ impl RecordedAnswers<'_> {
         let member = response.respondent.and_then(|it| self.workspace.members.get(&it));
         let Some(member) = member else { return Some(IntakeObstacle::UnknownRespondent) };
         let review = self.workspace.reviews.get(&response.review)?;
-        // A reply that comes after the reveal is recorded as late, so that a facilitator can accept it.
+        // A reply that comes after the reveal is recorded as late, so that a facilitator can accept
+        // it.
         let takes_late_replies = review.can_be_amended();
         if member.removed.is_some() {
             Some(IntakeObstacle::Removed)

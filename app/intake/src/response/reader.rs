@@ -1,4 +1,5 @@
-//! Reads responses from files and folders: mails, mailboxes, texts and sheets, recognised by their content.
+//! Reads responses from files and folders: mails, mailboxes, texts and sheets, recognised by their
+//! content.
 
 use std::{
     collections::BTreeMap,
@@ -117,8 +118,8 @@ pub struct IntakeContext<'a> {
     pub now: Timestamp,
 }
 
-/// Returns whether a file should be read as a guest's reply: a sheet that contains a request code (even of another
-/// workspace), or any other file except JSON.
+/// Returns whether a file should be read as a guest's reply: a sheet that contains a request code
+/// (even of another workspace), or any other file except JSON.
 pub fn is_reply(path: &Path) -> bool {
     if !is_sheet(&path.to_string_lossy()) {
         let is_json = path.extension().is_some_and(|it| it.eq_ignore_ascii_case("json"));
@@ -339,8 +340,8 @@ impl ResponseReader<'_> {
         None
     }
 
-    /// Reads the responses in a mail: its text, attachments and forwarded mails. `outer` is the delivery of the file or
-    /// mail that contains it.
+    /// Reads the responses in a mail: its text, attachments and forwarded mails. `outer` is the
+    /// delivery of the file or mail that contains it.
     fn read_mail_responses(&mut self, source: &str, mail: &ReceivedMail, outer: ReplyDelivery<'_>) {
         if self.is_status_reply(&mail.subject, &mail.texts) {
             return self.add_problem(source, FileProblemReason::StatusReply);
@@ -406,7 +407,8 @@ impl ResponseReader<'_> {
         }
     }
 
-    /// Reads a file that is attached to `mail`. Returns whether it is of a kind that can hold answers.
+    /// Reads a file that is attached to `mail`. Returns whether it is of a kind that can hold
+    /// answers.
     fn read_attachment(
         &mut self,
         origin: &ResponseOrigin<'_>,
@@ -441,8 +443,9 @@ impl ResponseReader<'_> {
         true
     }
 
-    /// Adds a text such as “Here is my sheet” to the response with the index `first`, which came with it. Returns the
-    /// text if it is a response of its own: it has answers, or nothing came with it.
+    /// Adds a text such as “Here is my sheet” to the response with the index `first`, which came
+    /// with it. Returns the text if it is a response of its own: it has answers, or nothing came
+    /// with it.
     fn merge_covering_text(
         &mut self,
         first: usize,
@@ -488,7 +491,8 @@ impl ResponseReader<'_> {
         self.read_typed_response(origin, subject, texts)
     }
 
-    /// Returns whether a mail replies to a request for status. A code in the subject outranks one in a quotation.
+    /// Returns whether a mail replies to a request for status. A code in the subject outranks one
+    /// in a quotation.
     fn is_status_reply(&self, subject: &str, texts: &[String]) -> bool {
         let written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let mut searched = written.take_while(|it| self.codes.find(it).is_none());
@@ -554,8 +558,8 @@ impl ResponseReader<'_> {
         Some(response)
     }
 
-    /// Adds an open line wherever the sender typed over last time's level in the request for `review`, as in
-    /// `S1 Roles (last time 4):`.
+    /// Adds an open line wherever the sender typed over last time's level in the request for
+    /// `review`, as in `S1 Roles (last time 4):`.
     fn add_overwritten_levels(
         &self,
         response: &mut ReceivedResponse,
@@ -676,7 +680,8 @@ impl ResponseReader<'_> {
         merge::first_day(workspace, workspace.reviews.get(&review)?)
     }
 
-    /// Lists the answers as unread whose questions have changed since the edition in which they were `asked`.
+    /// Lists the answers as unread whose questions have changed since the edition in which they
+    /// were `asked`.
     fn list_changed_questions(&self, response: &mut ReceivedResponse, asked: &Framework) {
         let workspace = self.context.workspace;
         let current =
@@ -697,7 +702,8 @@ impl ResponseReader<'_> {
         }
     }
 
-    /// Like [`Self::empty_response`]. Outside a mail, a workbook is dated by the time of its last saving.
+    /// Like [`Self::empty_response`]. Outside a mail, a workbook is dated by the time of its last
+    /// saving.
     fn empty_sheet_response(
         &self,
         origin: &ResponseOrigin<'_>,
@@ -755,7 +761,8 @@ impl ResponseReader<'_> {
         }
     }
 
-    /// Adds the name and the review that an exported sheet gives. The review must be in this workspace.
+    /// Adds the name and the review that an exported sheet gives. The review must be in this
+    /// workspace.
     fn add_named_origin(
         &self,
         response: &mut ReceivedResponse,
@@ -860,7 +867,8 @@ fn describe_attachment(file: &AttachedFile) -> UnreadLine {
     UnreadLine { text: mail::clean_sender(&file.name), reason }
 }
 
-/// Decodes the file `name` as text: by its byte order mark, as UTF-8, or as Windows writes a `.txt` file.
+/// Decodes the file `name` as text: by its byte order mark, as UTF-8, or as Windows writes a `.txt`
+/// file.
 fn decode_text(name: &str, bytes: &[u8]) -> Option<String> {
     let is_windows = str::from_utf8(bytes).is_err() && mail::has_extension(name, &["txt"]);
     let encoding = if is_windows { encoding_rs::WINDOWS_1252 } else { encoding_rs::UTF_8 };
@@ -868,7 +876,8 @@ fn decode_text(name: &str, bytes: &[u8]) -> Option<String> {
     (!is_damaged && !text.contains('\0')).then(|| text.into_owned())
 }
 
-/// Returns the mail in a file of Apple Mail, whose first line is its length. Any other file is returned as it is.
+/// Returns the mail in a file of Apple Mail, whose first line is its length. Any other file is
+/// returned as it is.
 pub(crate) fn without_apple_frame<'a>(name: &str, bytes: &'a [u8]) -> &'a [u8] {
     let inside = || {
         let (length, rest) =
@@ -878,8 +887,8 @@ pub(crate) fn without_apple_frame<'a>(name: &str, bytes: &'a [u8]) -> &'a [u8] {
     mail::has_extension(name, &["emlx"]).then(inside).flatten().unwrap_or(bytes)
 }
 
-/// Parses the first of `texts`, which a mail program shows. Answers that only the other versions of the text have
-/// become unread lines. `code` is the code of the request.
+/// Parses the first of `texts`, which a mail program shows. Answers that only the other versions of
+/// the text have become unread lines. `code` is the code of the request.
 pub(crate) fn parse_shown_text(
     asked: &AskedQuestions,
     texts: &[String],

@@ -1,4 +1,5 @@
-//! Parts of a received response: the answer to each question with the user's decision, and the parts that weren't read.
+//! Parts of a received response: the answer to each question with the user's decision, and the
+//! parts that weren't read.
 
 use muster_base::ids::NodeId;
 use muster_formats::answers::sheet::AnswerEntry;
@@ -129,13 +130,14 @@ impl ReceivedAnswer {
         }
     }
 
-    /// Returns the values that unclear words may mean: the one that is offered, or else the levels whose numbers they have.
+    /// Returns the values that unclear words may mean: the one that is offered, or else the levels
+    /// whose numbers they have.
     pub fn candidates(&self, scale: Option<&Scale>) -> Vec<AnswerValue> {
         self.entry.value.clone().map_or_else(|| self.named_levels(scale), |it| vec![it])
     }
 
-    /// Takes last time's answer into account. An open line without a number offers it. A line that begins with it and ends
-    /// with another level, as in “3, now 4”, is open.
+    /// Takes last time's answer into account. An open line without a number offers it. A line that
+    /// begins with it and ends with another level, as in “3, now 4”, is open.
     pub(super) fn relate_to_last(&mut self, last: &AnswerValue, scale: Option<&Scale>) {
         let named = self.named_levels(scale);
         let ending = self.note().trim_end_matches(['.', ')', '!']).rsplit(' ').next();
@@ -162,8 +164,8 @@ impl ReceivedAnswer {
         named.map(|(_, level)| AnswerValue::Option(level.id.clone())).collect()
     }
 
-    /// Returns whether the user replaced a clear value, or took 5 for “2 or 3”. Any other choice only
-    /// interprets the reply.
+    /// Returns whether the user replaced a clear value, or took 5 for “2 or 3”. Any other choice
+    /// only interprets the reply.
     pub(crate) fn is_overruled(&self, scale: Option<&Scale>) -> bool {
         let was_clear =
             self.read_value.is_some() && self.doubt.is_none_or(|it| it == AnswerDoubt::Quoted);
@@ -183,7 +185,8 @@ impl ReceivedAnswer {
         }
     }
 
-    /// Takes `value` as the answer. Without a reason, “not applicable” gets the note or the person's words.
+    /// Takes `value` as the answer. Without a reason, “not applicable” gets the note or the
+    /// person's words.
     pub fn choose(&mut self, mut value: AnswerValue) {
         self.decide(AnswerChoice::Take);
         if let AnswerValue::NotApplicable { reason } = &mut value
@@ -196,7 +199,8 @@ impl ReceivedAnswer {
     }
 }
 
-/// Returns the whole numbers in `words`. A half, such as “2,5”, stands for the two numbers around it.
+/// Returns the whole numbers in `words`. A half, such as “2,5”, stands for the two numbers around
+/// it.
 fn named_numbers(words: &str) -> Vec<usize> {
     const MARKS: [char; 2] = [',', '.'];
     let mut numbers = Vec::new();

@@ -31,7 +31,8 @@ impl RecordReplies {
         Self { answers: IntakePreview::with_history(workspace, history, responses.to_vec(), today) }
     }
 
-    /// Returns the replies of which nothing is recorded or kept, mostly because their sender is in doubt.
+    /// Returns the replies of which nothing is recorded or kept, mostly because their sender is in
+    /// doubt.
     pub fn left_over(&self) -> Vec<ReceivedResponse> {
         let answers = self
             .answers
@@ -47,8 +48,8 @@ impl RecordReplies {
         all.any(|it| it.respondent == response.respondent && it.is_same_reply(response))
     }
 
-    /// Returns the number of last time's answers that the sender of `response` has left open. Only the user can tell
-    /// whether their words mean that these still hold.
+    /// Returns the number of last time's answers that the sender of `response` has left open. Only
+    /// the user can tell whether their words mean that these still hold.
     pub fn count_rest(&self, response: &ReceivedResponse) -> usize {
         let all = self.answers.responses.iter();
         all.filter(|it| it.response.lane() == response.lane()).map(|it| it.rest).sum()
@@ -62,8 +63,8 @@ impl RecordReplies {
         self.select(|it| !undecided.contains(&it.lane()))
     }
 
-    /// Returns these replies without those that have words but no answer, except the one that is `in_view`. Recording
-    /// would take them off the page unread.
+    /// Returns these replies without those that have words but no answer, except the one that is
+    /// `in_view`. Recording would take them off the page unread.
     #[must_use]
     pub fn without_unread_words(&self, in_view: &ReceivedResponse) -> Self {
         self.select(|it| {
@@ -92,7 +93,8 @@ impl RecordReplies {
         Self { answers: IntakePreview::with_history(workspace, history, responses, today) }
     }
 
-    /// Returns the replies of some people. Those of different people don't affect each other, so the comparison holds.
+    /// Returns the replies of some people. Those of different people don't affect each other, so
+    /// the comparison holds.
     fn select(&self, is_selected: impl Fn(&ReceivedResponse) -> bool) -> Self {
         let selected = self.answers.responses.iter().filter(|it| is_selected(&it.response));
         Self { answers: IntakePreview { responses: selected.cloned().collect() } }

@@ -1,8 +1,8 @@
 //! Decides whether a reply is from the person who was asked.
 //!
-//! It is if it contains the secret code of their request and, for a mail, comes from the address at which they were
-//! asked. Names prove nothing, whether in the header, in the content or in the name of the file. In every other case
-//! the user has to say whose answers these are.
+//! It is if it contains the secret code of their request and, for a mail, comes from the address at
+//! which they were asked. Names prove nothing, whether in the header, in the content or in the name
+//! of the file. In every other case the user has to say whose answers these are.
 
 use muster_base::ids::{MemberId, ReviewId};
 use muster_sync::format::request_book::{RequestBook, SentRequest};
@@ -70,7 +70,8 @@ impl<'a> ReplyDelivery<'a> {
     }
 }
 
-/// Returns the member whose answers a reply contains. `request` is the one whose code was found in it.
+/// Returns the member whose answers a reply contains. `request` is the one whose code was found in
+/// it.
 pub(crate) fn identify_respondent(
     book: &RequestBook,
     request: Option<&SentRequest>,
@@ -102,7 +103,8 @@ fn find_mail_doubt(delivery: ReplyDelivery<'_>, expected: &str) -> Option<DoubtR
     })
 }
 
-/// Returns the members who may have written a reply: the one whose code it has, and the one who has its `address`.
+/// Returns the members who may have written a reply: the one whose code it has, and the one who has
+/// its `address`.
 pub(crate) fn list_candidates(
     book: &RequestBook,
     request: Option<&SentRequest>,
@@ -116,7 +118,8 @@ pub(crate) fn list_candidates(
     members
 }
 
-/// Returns whether `text` has the form of an e-mail address: no spaces, and one `@` with text on both sides.
+/// Returns whether `text` has the form of an e-mail address: no spaces, and one `@` with text on
+/// both sides.
 pub fn is_address(text: &str) -> bool {
     let text = text.trim();
     let is_part = |part: &str| {

@@ -38,7 +38,8 @@ enum Layout {
 
 const LAYOUTS: [Layout; 2] = [Layout::OneList, Layout::AnswerLinesFirst];
 
-/// Returns the text of a request, without greeting and code. It asks the questions `names`, or all if that is empty.
+/// Returns the text of a request, without greeting and code. It asks the questions `names`, or all
+/// if that is empty.
 fn request_text(
     framework: &Arc<Framework>,
     layout: Layout,
@@ -110,8 +111,8 @@ fn wrap_lines(text: &str, mark: &str, width: usize) -> String {
     out
 }
 
-/// Describes the parsed reply: `S1=3 (comment)` is read, `S1? words` open, `S1~3` open with a button for 3,
-/// and `! line` hidden.
+/// Describes the parsed reply: `S1=3 (comment)` is read, `S1? words` open, `S1~3` open with a
+/// button for 3, and `! line` hidden.
 pub(crate) fn summary(asked: &AskedQuestions, read: &ParsedReply) -> String {
     let sign = |doubt: Option<AnswerDoubt>| if doubt.is_some() { '~' } else { '=' };
     let mut parts = Vec::new();
@@ -150,7 +151,8 @@ fn a_quoted_request_contains_no_answers_and_no_remarks() {
             {
                 let mut read = asked.parse_reply(&wrap_lines(text, mark, *width));
                 let name = &framework.pack().id;
-                // Lines of a word or two can't all be recognised. They may be shown, but nothing is ticked.
+                // Lines of a word or two can't all be recognised. They may be shown, but nothing is
+                // ticked.
                 read.answers.retain(|it| *width >= 30 || it.doubt.is_none());
                 assert_eq!(read.answers, [], "{name}, {language:?}, {mark}{width}");
                 if *width >= 60 && !mark.is_empty() {

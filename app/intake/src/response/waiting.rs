@@ -1,5 +1,6 @@
-//! Unclear lines that wait for a facilitator. They are stored with their senders' [free text](muster_model::content::free_text), so they are
-//! synced, backed up and erased like notes.
+//! Unclear lines that wait for a facilitator. They are stored with their senders'
+//! [free text](muster_model::content::free_text), so they are synced, backed up and erased like
+//! notes.
 
 use muster_base::{ids::MemberId, names::printable_lines};
 use muster_core::collect::participation::waiting_lines;

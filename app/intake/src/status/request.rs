@@ -37,7 +37,8 @@ use crate::{
     mail::outgoing::OutgoingMail,
 };
 
-/// Lists the people who have open actions or due routines, except the user, by their earliest due date.
+/// Lists the people who have open actions or due routines, except the user, by their earliest due
+/// date.
 pub fn owners_to_ask(
     workspace: &Workspace,
     review: &Review,
@@ -87,12 +88,14 @@ pub(crate) fn describe_overdue(context: &RequestContext<'_>, member: MemberId) -
     (!titles.is_empty()).then(|| format!("{}\n{}", tr!("ask-overdue"), titles.join("\n")))
 }
 
-/// Returns the line for an overdue action. It begins with a word, so that a title such as “L2: 3 meetings” isn't an answer.
+/// Returns the line for an overdue action. It begins with a word, so that a title such as “L2: 3
+/// meetings” isn't an answer.
 fn overdue_line(title: &str) -> String {
     tr!("ask-overdue-line", title = title)
 }
 
-/// Returns every line that [`describe_overdue`] may have written, and that a reply may therefore quote.
+/// Returns every line that [`describe_overdue`] may have written, and that a reply may therefore
+/// quote.
 pub(crate) fn list_overdue_lines(workspace: &Workspace) -> impl Iterator<Item = String> {
     let actions = workspace.plans.values().flat_map(|it| it.actions.values());
     actions

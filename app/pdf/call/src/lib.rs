@@ -1,12 +1,13 @@
 //! Calls to the typesetter, which makes PDF files and draws charts as pictures.
 //!
-//! For each call, Muster starts itself with [`TYPESETTER_ARGUMENT`]. A child process can be stopped at a time limit,
-//! returns its memory when it ends, and loses no work if it crashes. Only the program links Typst; its libraries and
-//! their tests depend on this small package.
+//! For each call, Muster starts itself with [`TYPESETTER_ARGUMENT`]. A child process can be stopped
+//! at a time limit, returns its memory when it ends, and loses no work if it crashes. Only the
+//! program links Typst; its libraries and their tests depend on this small package.
 //!
-//! The child reads one [`PdfRequest`] from its standard input and writes one `Result<_, PdfError>` to its standard
-//! output, both encoded with postcard. The request follows its length, and the caller keeps the standard input open.
-//! The input ends with the caller, even if that is killed, and then the child ends too.
+//! The child reads one [`PdfRequest`] from its standard input and writes one `Result<_, PdfError>`
+//! to its standard output, both encoded with postcard. The request follows its length, and the
+//! caller keeps the standard input open. The input ends with the caller, even if that is killed,
+//! and then the child ends too.
 
 use std::{
     collections::BTreeSet,
@@ -52,7 +53,8 @@ pub enum FontSource {
     Installed,
 }
 
-/// Everything that a PDF file is made from. The same job gives the same bytes, unless it uses installed fonts.
+/// Everything that a PDF file is made from. The same job gives the same bytes, unless it uses
+/// installed fonts.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct TypesetJob {
     /// The template, in the typst language.

@@ -1,12 +1,16 @@
-//! Calendar files (RFC 5545): for a plan, for the user's dates in all workspaces, and for a request for answers.
+//! Calendar files (RFC 5545): for a plan, for the user's dates in all workspaces, and for a request
+//! for answers.
 //!
-//! Each date is an all-day entry with a reminder. Its id stays when it is moved or renamed, so importing the file again
-//! updates the entry. A routine has only its next date, because the one after it depends on the day when it is done. A
-//! plan also has a task for each action, and is in English, whatever the language of the window is.
+//! Each date is an all-day entry with a reminder. Its id stays when it is moved or renamed, so
+//! importing the file again updates the entry. A routine has only its next date, because the one
+//! after it depends on the day when it is done. A plan also has a task for each action, and is in
+//! English, whatever the language of the window is.
 //!
-//! An import removes nothing that a file leaves out, so the entry of a closed action is written as cancelled.
+//! An import removes nothing that a file leaves out, so the entry of a closed action is written as
+//! cancelled.
 //!
-//! Source: RFC 5545, sections 3.6.1 (events) and 3.6.2 (tasks), <https://www.rfc-editor.org/rfc/rfc5545>.
+//! Source: RFC 5545, sections 3.6.1 (events) and 3.6.2 (tasks),
+//! <https://www.rfc-editor.org/rfc/rfc5545>.
 
 use std::collections::BTreeMap;
 
@@ -45,7 +49,8 @@ pub(super) fn write_calendar(
     for it in actions {
         write_task(&mut out, it);
     }
-    // A workspace that was continued shares actions with its origin. The one that changed last counts.
+    // A workspace that was continued shares actions with its origin. The one that changed last
+    // counts.
     let mut dates: Vec<&DatedItem> = dates.iter().filter(|it| it.has_deadline).collect();
     dates.sort_by_key(|it| it.changed);
     let by_id: BTreeMap<_, _> = dates.into_iter().map(|it| (entry_id(it), it)).collect();
@@ -56,7 +61,8 @@ pub(super) fn write_calendar(
     out.0
 }
 
-/// An all-day entry on the day by which a person is asked to answer. It is attached to the mail that asks.
+/// An all-day entry on the day by which a person is asked to answer. It is attached to the mail
+/// that asks.
 #[derive(Debug, Clone, Copy)]
 pub struct CalendarReminder<'a> {
     /// Id of the entry. A calendar replaces an entry with the same id.
@@ -148,7 +154,8 @@ fn write_entry(out: &mut CalendarLines, id: &str, item: &DatedItem) {
     out.write_line("END", "VEVENT");
 }
 
-/// Writes the dates of creation and change. A calendar keeps the entry with the higher sequence number.
+/// Writes the dates of creation and change. A calendar keeps the entry with the higher sequence
+/// number.
 fn write_change_times(out: &mut CalendarLines, action: &PlanAction) {
     let at = |time: Option<&Timestamp>| format_moment(time.copied().unwrap_or_default());
     let last = action.change_times.iter().max();

@@ -1,4 +1,5 @@
-//! The Statement of Applicability: every control, whether it applies, the justification and its status.
+//! The Statement of Applicability: every control, whether it applies, the justification and its
+//! status.
 
 use muster_core::text::i18n::tr;
 
@@ -17,7 +18,8 @@ pub(super) fn compose_applicability(facts: &ReportFacts) -> Vec<Block> {
     vec![Block::Text(lead), Block::Table(table)]
 }
 
-/// Returns the statement, which has no words of a respondent; `None` if the framework has none, or there is no result.
+/// Returns the statement, which has no words of a respondent; `None` if the framework has none, or
+/// there is no result.
 fn applicability_table(facts: &ReportFacts) -> Option<Table> {
     let framework = &facts.full_framework;
     let is_group =

@@ -1,4 +1,5 @@
-//! The basis of the assessment: who took part, what was examined, the lead's judgements, the method and the signatures.
+//! The basis of the assessment: who took part, what was examined, the lead's judgements, the method
+//! and the signatures.
 
 use muster_core::{
     brief::{Brief, BriefCheck, Statement, method_label, to_lines},

@@ -1,4 +1,5 @@
-//! A chapter for each dimension: its score, the facilitator's paragraph, barriers, and the reason for each rating.
+//! A chapter for each dimension: its score, the facilitator's paragraph, barriers, and the reason
+//! for each rating.
 
 mod subjects;
 
@@ -81,7 +82,8 @@ fn compose_chapter(
     DocumentSection { heading, gauge, blocks }
 }
 
-/// Names the subjects that the next tier needs, among those that `is_wanted` selects; `None` if there are none.
+/// Names the subjects that the next tier needs, among those that `is_wanted` selects; `None` if
+/// there are none.
 fn name_steps(brief: &Brief, is_wanted: impl Fn(&NodeId) -> bool) -> Option<String> {
     let tier = brief.explanation.next_tier.as_ref()?;
     let steps = brief.explanation.steps.iter().filter(|it| is_wanted(&it.question));
@@ -93,8 +95,8 @@ fn is_part_of(facts: &ReportFacts, node: &NodeId, dimension: &NodeId) -> bool {
     labels::dimension_of(&facts.full_framework, node).is_some_and(|(_, it)| it.id == *dimension)
 }
 
-/// States the score with its tier, the earlier score and the target. The earlier one has no direction, because it may not
-/// compare like with like.
+/// States the score with its tier, the earlier score and the target. The earlier one has no
+/// direction, because it may not compare like with like.
 fn describe_score(facts: &ReportFacts, brief: &Brief, row: &ScoreRow) -> String {
     let [now, before, target] = &row.texts;
     if now.is_empty() {

@@ -44,7 +44,8 @@ pub(super) fn compose_cover(facts: &ReportFacts) -> Cover {
     }
 }
 
-/// Returns the tier and the line below it. A result without a tier needs the summary's words to be understood.
+/// Returns the tier and the line below it. A result without a tier needs the summary's words to be
+/// understood.
 fn describe_result(facts: &ReportFacts) -> Option<[String; 2]> {
     let page = facts.page.as_ref()?;
     let standing = &page.standing;

@@ -43,7 +43,8 @@ pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
     out
 }
 
-/// Lists the fixed findings in the summary's words. Their titles would read as if the faults were still there.
+/// Lists the fixed findings in the summary's words. Their titles would read as if the faults were
+/// still there.
 fn list_fixed(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
     let fixed = plan.findings_in(FindingState::Fixed).zip(&page.fixed.entries);
     let lines: Vec<String> = fixed
@@ -57,7 +58,8 @@ fn list_fixed(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
     vec![Block::Heading(page.fixed.heading.clone()), Block::List(lines)]
 }
 
-/// Returns the actions that were done or dropped. With those of the roadmap, they add up to the total.
+/// Returns the actions that were done or dropped. With those of the roadmap, they add up to the
+/// total.
 fn closed_work(plan: &PlanView) -> Vec<WorkRow<'_>> {
     let describe = |action| {
         let finding = plan.findings.iter().find(|it| it.actions.contains(action));
@@ -96,7 +98,8 @@ fn finding_sheet(row: &PlanFinding, facts: &ReportFacts) -> FindingSheet {
     FindingSheet { severity: finding.severity, title, reference, fields }
 }
 
-/// Returns the question of a finding that has no observation, because a bare rating doesn't say what is missing.
+/// Returns the question of a finding that has no observation, because a bare rating doesn't say
+/// what is missing.
 fn explaining_question<'a>(finding: &BriefFinding, facts: &'a ReportFacts) -> &'a str {
     let framework = &facts.full_framework;
     let question = finding.questions.first().and_then(|it| framework.node(it));

@@ -1,7 +1,8 @@
-//! The roadmap: first what can hurt most, then what the next tier needs, then the next few gaps, and the routines.
+//! The roadmap: first what can hurt most, then what the next tier needs, then the next few gaps,
+//! and the routines.
 //!
-//! **Invariant:** it has every open finding and action once. Of the steps that no one has planned it has the first few,
-//! and counts the others.
+//! **Invariant:** it has every open finding and action once. Of the steps that no one has planned
+//! it has the first few, and counts the others.
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
@@ -23,7 +24,8 @@ use super::{
 };
 use crate::document::{Block, CellAlign, DocumentCell, LineStyle};
 
-/// Maximum numbers of unplanned steps: against critical and high gaps, towards the next tier, and after that.
+/// Maximum numbers of unplanned steps: against critical and high gaps, towards the next tier, and
+/// after that.
 const MAX_URGENT: usize = 8;
 const MAX_FOR_TIER: usize = 4;
 const MAX_LATER: usize = 3;

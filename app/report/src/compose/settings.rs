@@ -29,7 +29,8 @@ pub(super) fn method_facts(
     all
 }
 
-/// Returns the same for the record, with titles, the facilitator's texts, hashes, dates and settings.
+/// Returns the same for the record, with titles, the facilitator's texts, hashes, dates and
+/// settings.
 pub(crate) fn recorded_method_facts(record: &RecordFacts) -> Vec<(String, String)> {
     let RecordFacts { assessment, framework, .. } = record;
     let review = &record.review.facts;

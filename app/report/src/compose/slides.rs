@@ -1,5 +1,5 @@
-//! Six slides for the management board: title, scores, change, findings, plan and decision. A slide without content is
-//! left out.
+//! Six slides for the management board: title, scores, change, findings, plan and decision. A slide
+//! without content is left out.
 
 mod plan;
 
@@ -153,7 +153,8 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
     }
 }
 
-/// Shows what got worse, what was fixed and what was measured. The notes have the causes of the change.
+/// Shows what got worse, what was fixed and what was measured. The notes have the causes of the
+/// change.
 fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
     let lists =
         [&page.worse, &page.fixed, &page.measured].into_iter().filter(|it| !it.entries.is_empty());

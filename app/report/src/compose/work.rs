@@ -1,4 +1,5 @@
-//! Rows for the work in the plan: what is done about which subject, by whom, by when and at what cost.
+//! Rows for the work in the plan: what is done about which subject, by whom, by when and at what
+//! cost.
 
 use muster_core::{
     plan::{PlanAction, PlanFinding, PlanView, Progress},
@@ -64,7 +65,8 @@ impl<'a> WorkRow<'a> {
 
 /// Returns the table of `rows`; `None` if there are none.
 pub(super) fn work_table(plan: &PlanView, rows: Vec<WorkRow<'_>>) -> Option<Block> {
-    // The work takes the room of the columns that are left out, so that the severities of all tables line up.
+    // The work takes the room of the columns that are left out, so that the severities of all
+    // tables line up.
     let actions = || rows.iter().filter_map(|it| it.action);
     let spare =
         |share, is_used: fn(&PlanAction) -> bool| if actions().any(is_used) { 0 } else { share };
@@ -87,7 +89,8 @@ pub(super) fn name_finding(row: &PlanFinding) -> String {
     labels::capitalize(&tr!("slides-finding", n = row.finding.number))
 }
 
-/// Returns what a person wrote about an open action, besides its title. Stock advice is printed with its finding.
+/// Returns what a person wrote about an open action, besides its title. Stock advice is printed
+/// with its finding.
 fn own_description<'a>(plan: &PlanView, action: &'a PlanAction) -> &'a str {
     // A suggested title is the first sentence of its description.
     let rest = action.description.strip_prefix(&format!("{}.", action.title));

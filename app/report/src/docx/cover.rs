@@ -34,8 +34,9 @@ impl WordFile {
         self.contents(document);
     }
 
-    /// Writes the table of contents with a link to each section. Only Word knows the page numbers; it adds them when the
-    /// user updates the table. An update on opening would make Word show a warning.
+    /// Writes the table of contents with a link to each section. Only Word knows the page numbers;
+    /// it adds them when the user updates the table. An update on opening would make Word show a
+    /// warning.
     fn contents(&mut self, document: &Document) {
         self.push_text(Style::TocHeading, tr!("reports-contents"));
         for (nth, heading) in document.contents().into_iter().enumerate() {

@@ -48,7 +48,8 @@ impl WordFile {
         self.body += &table.into_xml();
     }
 
-    /// Stores a picture, and returns the run that shows it. `size` is in pixels, and `description` is for screen readers.
+    /// Stores a picture, and returns the run that shows it. `size` is in pixels, and `description`
+    /// is for screen readers.
     pub(super) fn picture(
         &mut self,
         kind: LogoKind,

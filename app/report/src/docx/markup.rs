@@ -1,7 +1,7 @@
 //! The elements of a Word file: runs, paragraphs and tables.
 //!
-//! **Invariant:** properties are written in the order that the schema demands, whatever order they were set in.
-//! Lengths are in twentieths of a point.
+//! **Invariant:** properties are written in the order that the schema demands, whatever order they
+//! were set in. Lengths are in twentieths of a point.
 
 use crate::{document::CellAlign, office::escape_xml};
 
@@ -74,7 +74,8 @@ impl Run {
         Self::of_xml("<w:tab/>")
     }
 
-    /// Returns the runs that start a field, such as `PAGE`. Its present text and [`Run::field_end`] follow them.
+    /// Returns the runs that start a field, such as `PAGE`. Its present text and [`Run::field_end`]
+    /// follow them.
     pub(super) fn field_start(instruction: &str) -> [Self; 3] {
         [
             Self::of_xml("<w:fldChar w:fldCharType=\"begin\"/>"),

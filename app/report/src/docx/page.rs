@@ -1,4 +1,5 @@
-//! The board summary in Word. Its styles give lines fixed heights, so that its height hardly depends on the reader's fonts.
+//! The board summary in Word. Its styles give lines fixed heights, so that its height hardly
+//! depends on the reader's fonts.
 
 use muster_pdf_call::PdfError;
 

@@ -1,4 +1,5 @@
-//! The basis of the ratings. It only counts: to name a question that one person answered would give away their answer.
+//! The basis of the ratings. It only counts: to name a question that one person answered would give
+//! away their answer.
 
 use muster_core::text::i18n::tr;
 use muster_model::{content::retrospect::ImportedScores, snapshot::Review};
@@ -32,7 +33,8 @@ pub(super) fn describe_basis(source: ReportSource<'_>) -> Vec<String> {
     out
 }
 
-/// Names the statistic that makes one rating of several answers; `None` if that alone wouldn't explain the ratings.
+/// Names the statistic that makes one rating of several answers; `None` if that alone wouldn't
+/// explain the ratings.
 fn describe_combining(review: &Review, rules: &RespondentRules) -> Option<String> {
     let counts_all_alike = !rules.self_excluded;
     let decisions_count = rules.agreed == AgreedAnswerRule::Overrides;

@@ -15,7 +15,8 @@ pub(crate) struct DimensionFacts {
     pub subjects: Vec<SubjectFacts>,
 }
 
-/// The part of a [`QuestionRating`] that a deliverable may show. The range of the answers would give single ones away.
+/// The part of a [`QuestionRating`] that a deliverable may show. The range of the answers would
+/// give single ones away.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct SubjectFacts {
     pub question: NodeId,

@@ -17,7 +17,8 @@ pub(crate) struct Participant {
     pub job_title: String,
 }
 
-/// Lists the participants alphabetically. An imported review has none, and one without a result shows none.
+/// Lists the participants alphabetically. An imported review has none, and one without a result
+/// shows none.
 pub(super) fn list_participants(source: ReportSource<'_>) -> Vec<Participant> {
     let review = source.review;
     if review.is_imported() || review.result.is_none() {
@@ -55,7 +56,8 @@ fn sort_key(name: &str) -> String {
     name.to_lowercase().chars().map(without_accent).collect()
 }
 
-/// Counts the people with late or excluded answers or marked devices, in one sentence for each kind.
+/// Counts the people with late or excluded answers or marked devices, in one sentence for each
+/// kind.
 pub(super) fn count_irregularities(source: ReportSource<'_>) -> Vec<String> {
     let ReportSource { workspace, review, .. } = source;
     let [mut late, mut excluded, mut marked, mut signers] = [const { BTreeSet::new() }; 4];

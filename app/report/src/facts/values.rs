@@ -30,11 +30,12 @@ pub(crate) struct CountedValue {
     pub state: ValueState,
     /// The value as the number of a level. It may lie between two levels.
     pub number: Option<Exact>,
-    /// Label of the level reached; for a value between two levels, of the lower one. An imported file's score, or the
-    /// reason for leaving the question out, takes its place.
+    /// Label of the level reached; for a value between two levels, of the lower one. An imported
+    /// file's score, or the reason for leaving the question out, takes its place.
     pub label: String,
     pub position: Option<ScalePosition>,
-    /// A facilitator's words, or an imported table's, for a Statement of Applicability; empty in other frameworks.
+    /// A facilitator's words, or an imported table's, for a Statement of Applicability; empty in
+    /// other frameworks.
     pub justification: String,
     /// Note on a rating that is the lead's judgement, or whose answers are far apart; else empty.
     pub remark: &'static str,
@@ -138,7 +139,8 @@ fn without_level(
     }
 }
 
-/// Says that a rating is the lead's judgement or hides a split. It names no levels, which in a small group are single answers.
+/// Says that a rating is the lead's judgement or hides a split. It names no levels, which in a
+/// small group are single answers.
 fn rating_remark(
     source: ReportSource<'_>,
     question: &NodeId,
@@ -152,7 +154,8 @@ fn rating_remark(
         return "";
     }
     let spread = review.disagreements.iter().find(|it| it.question == *question);
-    // From six answers on, the quartiles ignore the lowest and the highest. So the mark never points at a lone critic.
+    // From six answers on, the quartiles ignore the lowest and the highest. So the mark never
+    // points at a lone critic.
     let iqr = spread.filter(|it| it.n >= 6).and_then(|it| it.iqr.as_ref());
     let is_split = iqr.is_some_and(|it| *it >= Exact::whole(2));
     // An agreement is the team's answer, and needs no remark.
@@ -175,7 +178,8 @@ fn agreed_reason(review: &Review, question: &NodeId) -> Option<String> {
     reasons.into_iter().find(|it| !it.is_empty()).map(str::to_owned)
 }
 
-/// Returns the reasons that an imported table gives for `question`. Its other notes stay in the record.
+/// Returns the reasons that an imported table gives for `question`. Its other notes stay in the
+/// record.
 fn imported_reason(review: &Review, question: &NodeId) -> Option<String> {
     if !review.is_imported() {
         return None;

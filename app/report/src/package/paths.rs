@@ -1,11 +1,13 @@
 //! The paths of attachments in a package.
 //!
-//! **Invariant:** a path is a folder and a name of letters, digits and hyphens, with at most one dot. The name ends in
-//! a number, so it is no device on Windows, and no two paths are equal if case is ignored.
+//! **Invariant:** a path is a folder and a name of letters, digits and hyphens, with at most one
+//! dot. The name ends in a number, so it is no device on Windows, and no two paths are equal if
+//! case is ignored.
 
 use std::collections::BTreeSet;
 
-/// Maximum length of a subject or a title in a name, in bytes. Windows limits the length of the whole path.
+/// Maximum length of a subject or a title in a name, in bytes. Windows limits the length of the
+/// whole path.
 const MAX_PART: usize = 50;
 /// Maximum length of an extension.
 const MAX_EXTENSION: usize = 8;
@@ -25,8 +27,8 @@ impl PackagePaths {
         Self { folder, names, taken: BTreeSet::new() }
     }
 
-    /// Returns a new path for a file about `subject`. People's names are taken out of `title` and `extension`, which come
-    /// from the file's own name.
+    /// Returns a new path for a file about `subject`. People's names are taken out of `title` and
+    /// `extension`, which come from the file's own name.
     pub(super) fn add(&mut self, subject: &str, title: &str, extension: &str) -> String {
         let is_no_name = |word: &&str| !self.names.contains(&word.to_lowercase());
         let stem = join_words(words(subject)) + &join_words(words(title).filter(is_no_name));

@@ -1,6 +1,7 @@
 //! Estimates the height of the page, because Word lays out a text only when it opens the file.
 //!
-//! Lengths are in points. Each is the less favourable one of `assets/report/page.typ` and `docx/page.rs`.
+//! Lengths are in points. Each is the less favourable one of `assets/report/page.typ` and
+//! `docx/page.rs`.
 
 use super::{PrintedList, PrintedPage, PrintedRow};
 use crate::{document::to_float, text_fit::count_lines};

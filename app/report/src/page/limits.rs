@@ -62,7 +62,8 @@ impl Limits {
         let mut limits = Self::WIDEST;
         while !fits(limits) && limits.tighten() {}
         for (part, most) in REGAINS {
-            // A list that is complete needs no line for the rest, so it may fit although a shorter one doesn't.
+            // A list that is complete needs no line for the rest, so it may fit although a shorter
+            // one doesn't.
             let wider = (*limits.limit_mut(*part) + 1..=*most).rev();
             limits = wider.map(|it| limits.with(*part, it)).find(|it| fits(*it)).unwrap_or(limits);
         }
@@ -146,7 +147,8 @@ const REGAINS: &[(Part, usize)] = &[
     (Part::Details, Limits::WIDEST.details),
     (Part::Lines, Limits::WIDEST.lines),
     (Part::Evidence, Limits::WIDEST.evidence),
-    // A few short rows say more than sentences below others. More of them would only repeat their names.
+    // A few short rows say more than sentences below others. More of them would only repeat their
+    // names.
     (Part::StockRows, 3),
     (Part::ActionRows, Limits::WIDEST.action_rows),
     (Part::StockAdvice, Limits::WIDEST.stock_advice),
@@ -161,8 +163,8 @@ const REGAINS: &[(Part, usize)] = &[
     (Part::Strengths, Limits::WIDEST.strengths),
 ];
 
-/// Each part with the limit that it is cut to, in order. A part is cut in several steps, so that none vanishes while
-/// another is long.
+/// Each part with the limit that it is cut to, in order. A part is cut in several steps, so that
+/// none vanishes while another is long.
 const CUTS: &[(Part, usize)] = &[
     // Good news, and the framework's own words.
     (Part::Strengths, 0),

@@ -1,4 +1,5 @@
-//! The document as JSON, which the typst template reads as `report.json`. Characters that no font has are replaced.
+//! The document as JSON, which the typst template reads as `report.json`. Characters that no font
+//! has are replaced.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +18,8 @@ const SEVERITIES: [Severity; 4] =
 /// Returns whether a character can be shown.
 type HasGlyph<'a> = &'a dyn Fn(char) -> bool;
 
-/// Converts `document` to JSON for the template. A last section lists the characters that can't be shown.
+/// Converts `document` to JSON for the template. A last section lists the characters that can't be
+/// shown.
 ///
 /// `logo` is the name of the file with the logo.
 pub(super) fn template_data(
@@ -80,7 +82,8 @@ struct TemplateWriter<'a> {
 }
 
 impl TemplateWriter<'_> {
-    /// Returns `text` with missing characters replaced, and with possible line breaks in long words.
+    /// Returns `text` with missing characters replaced, and with possible line breaks in long
+    /// words.
     fn text(&mut self, text: &str) -> String {
         break_long_words(&self.printable(text))
     }
@@ -169,10 +172,11 @@ const WORD_PART: usize = 10;
 /// Maximum number of characters without a possible line break, in any script.
 const MAX_PART: usize = 1_000;
 
-/// Inserts zero-width spaces into words that may be longer than a table column. Without them typst doesn't
-/// break such words.
+/// Inserts zero-width spaces into words that may be longer than a table column. Without them typst
+/// doesn't break such words.
 fn break_long_words(text: &str) -> String {
-    // Latin, Greek and Cyrillic, without combining marks. Scripts such as Chinese already allow a break anywhere.
+    // Latin, Greek and Cyrillic, without combining marks. Scripts such as Chinese already allow a
+    // break anywhere.
     let may_break_before = |it: char| matches!(it, '\0'..'\u{300}' | '\u{370}'..'\u{530}');
     let mut out = String::with_capacity(text.len());
     for word in text.split_inclusive(char::is_whitespace) {
@@ -191,8 +195,8 @@ fn break_long_words(text: &str) -> String {
     out
 }
 
-/// Returns whether a character is invisible: a joiner, a direction mark or a variation selector. A font doesn't need
-/// glyphs for them.
+/// Returns whether a character is invisible: a joiner, a direction mark or a variation selector. A
+/// font doesn't need glyphs for them.
 pub(super) fn is_invisible(character: char) -> bool {
     matches!(character, '\u{200B}'..='\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FE00}'..='\u{FE0F}' | '\u{FEFF}')
 }

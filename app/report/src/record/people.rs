@@ -31,7 +31,8 @@ pub(crate) struct PersonFacts {
     /// Whether the member is a guest, whose answers other members record.
     pub guest: bool,
     pub devices: Vec<DeviceFacts>,
-    /// Sentences about their current and former devices that another member admitted or the recovery code restored.
+    /// Sentences about their current and former devices that another member admitted or the
+    /// recovery code restored.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub marked_devices: Vec<String>,
     pub joined: Date,

@@ -1,5 +1,5 @@
-//! Questions with all answers, the agreed answer and comments. Questions that have answers but are no longer in the
-//! framework follow at the end.
+//! Questions with all answers, the agreed answer and comments. Questions that have answers but are
+//! no longer in the framework follow at the end.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -64,7 +64,8 @@ pub(crate) struct AnswerSpread {
     pub n: usize,
     pub median: Option<Exact>,
     pub range: Option<(Exact, Exact)>,
-    /// Whether the lowest and the highest answer, if each were the only one, would lead to different tiers.
+    /// Whether the lowest and the highest answer, if each were the only one, would lead to
+    /// different tiers.
     pub splits_tier: bool,
     /// Number of people who answered “don't know” while others chose a level.
     pub unsure: usize,
@@ -110,7 +111,8 @@ pub(crate) struct StatedAnswer {
     /// Origin of an answer of a guest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recording: Option<RecordingFacts>,
-    /// Remark that another member could have written the answer, such as “from a device that Ana admitted”.
+    /// Remark that another member could have written the answer, such as “from a device that Ana
+    /// admitted”.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub marked_device: Option<String>,
     /// Time of the answer by its author's clock.
@@ -146,10 +148,11 @@ pub(crate) struct AgreedAnswer {
     pub at: Timestamp,
     /// Answers it was based on; none if they weren't recorded or may not be shown.
     pub based_on: Vec<UnderlyingAnswer>,
-    /// Names of respondents who have changed their answer since the agreement. Only answers that this device
-    /// can read are compared.
+    /// Names of respondents who have changed their answer since the agreement. Only answers that
+    /// this device can read are compared.
     pub changed_since: Vec<String>,
-    /// Whether it counts. Of conflicting agreed answers the first one counts until a facilitator chooses one.
+    /// Whether it counts. Of conflicting agreed answers the first one counts until a facilitator
+    /// chooses one.
     pub counts: bool,
 }
 
@@ -169,7 +172,8 @@ pub(crate) struct CommentFacts {
     pub text: String,
 }
 
-/// Collects the questions in the order of the framework, then answers to questions that it no longer has.
+/// Collects the questions in the order of the framework, then answers to questions that it no
+/// longer has.
 pub(super) fn gather_questions(source: ReportSource<'_>) -> Vec<QuestionFacts> {
     let ReportSource { review, framework, .. } = source;
     let reader = QuestionReader::new(source);
@@ -236,7 +240,8 @@ impl<'a> QuestionReader<'a> {
         }
     }
 
-    /// Collects the facts about a question. `dimension` is `None` if the framework no longer asks it.
+    /// Collects the facts about a question. `dimension` is `None` if the framework no longer asks
+    /// it.
     fn question_facts(&self, id: &NodeId, dimension: Option<&Node>) -> QuestionFacts {
         let ReportSource { review, framework, .. } = self.source;
         let node = framework.node(id);
@@ -321,7 +326,8 @@ impl<'a> QuestionReader<'a> {
         }
     }
 
-    /// Returns the name under which the answers of `member` are shown. Imported answers aren't those of the importer.
+    /// Returns the name under which the answers of `member` are shown. Imported answers aren't
+    /// those of the importer.
     fn respondent_name(&self, member: MemberId) -> String {
         labels::source_name(self.source.review, member)
             .unwrap_or_else(|| self.source.name_of(member))
@@ -354,7 +360,8 @@ impl<'a> QuestionReader<'a> {
         all.into_iter().map(|it| self.respondent_name(it)).collect()
     }
 
-    /// Returns the agreed answer to the question `id`; several if members recorded different ones concurrently.
+    /// Returns the agreed answer to the question `id`; several if members recorded different ones
+    /// concurrently.
     fn agreed_answers(&self, id: &NodeId) -> Vec<AgreedAnswer> {
         let mut out = Vec::new();
         for (agreement, by, at) in self.source.review.dossier.agreed.get(id).into_iter().flatten() {

@@ -1,8 +1,9 @@
-//! Settings of the review: targets, baselines (the parts of the framework that apply), and numbers that the framework
-//! asks for outside its questions.
+//! Settings of the review: targets, baselines (the parts of the framework that apply), and numbers
+//! that the framework asks for outside its questions.
 //!
-//! [`SettingFacts`] lists one [`SettingFact`] for each setting, with one [`StatedSetting`] for each of its values. They
-//! are the model's [`EffectiveSetting`] and [`AuthoredSetting`] with texts and names, as a report shows them.
+//! [`SettingFacts`] lists one [`SettingFact`] for each setting, with one [`StatedSetting`] for each
+//! of its values. They are the model's [`EffectiveSetting`] and [`AuthoredSetting`] with texts and
+//! names, as a report shows them.
 
 use std::collections::BTreeSet;
 

@@ -42,7 +42,8 @@ pub(crate) struct ApprovalFacts {
     pub proof: Option<SignatureProof>,
 }
 
-/// Signed data ([`SignatureClaim`]) with its hashes in hexadecimal, and the signature of the device.
+/// Signed data ([`SignatureClaim`]) with its hashes in hexadecimal, and the signature of the
+/// device.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct SignatureProof {
     pub workspace: WorkspaceId,

@@ -1,6 +1,7 @@
 //! A drawing surface for one slide, with the type scale and the colours of all slides.
 //!
-//! Lengths are points on a slide of the shipped template. The canvas scales them, and the type, to any other template.
+//! Lengths are points on a slide of the shipped template. The canvas scales them, and the type, to
+//! any other template.
 
 use muster_core::text::i18n::tr;
 use muster_formats::slide_template::{CONTENTS, Placeholder, SlideFrame, SlideLayout, TITLES};
@@ -171,7 +172,8 @@ impl SlideArea {
         self.fit(&[text]).into_iter().filter_map(|(_, fitted)| fitted).map(|it| it.text).collect()
     }
 
-    /// Fits the `texts` that aren't empty below each other. Those for which no line is left get `None`.
+    /// Fits the `texts` that aren't empty below each other. Those for which no line is left get
+    /// `None`.
     fn fit<'a>(self, texts: &[SlideText<'a>]) -> Vec<(SlideText<'a>, Option<FittedText>)> {
         let mut left = self.height;
         let fit = |text: &SlideText<'a>| {
@@ -241,7 +243,8 @@ impl<'a> Canvas<'a> {
 
     /// Fills in the title. It is set one step below `size` if it has more than `room` characters.
     ///
-    /// The layout's own size is ignored, because most templates expect a few words and not a sentence.
+    /// The layout's own size is ignored, because most templates expect a few words and not a
+    /// sentence.
     pub(super) fn title(&mut self, text: &str, size: TypeSize, room: usize) {
         let short = shorten(text, MAX_TITLE);
         self.shortened.extend((short != text).then(|| text.to_owned()));
@@ -269,7 +272,8 @@ impl<'a> Canvas<'a> {
         self.placeholder(self.layout.placeholder(&["sldNum"]), &field);
     }
 
-    /// Adds a text box. Texts that don't fit are set one step smaller, and shortened if that isn't enough.
+    /// Adds a text box. Texts that don't fit are set one step smaller, and shortened if that isn't
+    /// enough.
     pub(super) fn text(&mut self, area: SlideArea, texts: &[SlideText<'_>]) {
         if area.holds(texts) {
             self.fixed_text(area, texts);
@@ -323,7 +327,8 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Groups the shapes that `draw` adds in `area`. Screen readers read out `description` for the group.
+    /// Groups the shapes that `draw` adds in `area`. Screen readers read out `description` for the
+    /// group.
     pub(super) fn chart(
         &mut self,
         area: SlideArea,
@@ -399,7 +404,8 @@ impl<'a> Canvas<'a> {
             &fill(include_str!("../../../../assets/slides/shape.xml"), &[&common, values].concat());
     }
 
-    /// Adds a text in a placeholder, if the layout has it. The layout decides its position and look.
+    /// Adds a text in a placeholder, if the layout has it. The layout decides its position and
+    /// look.
     fn placeholder(&mut self, placeholder: Option<&Placeholder>, text: &str) {
         let Some(placeholder) = placeholder else { return };
         let attribute = |name: &str, value: &str| match value {

@@ -1,4 +1,5 @@
-//! A slide as a picture. The typesetter draws the shapes and texts that the file gets, in the shipped design.
+//! A slide as a picture. The typesetter draws the shapes and texts that the file gets, in the
+//! shipped design.
 
 use muster_formats::slide_template::SlideFrame;
 use muster_pdf_call::{ByteBuf, DrawnPage, TypesetJob};
@@ -36,7 +37,8 @@ impl PreviewShape {
     }
 }
 
-/// Draws the slide with this index or else the last one, and returns it with its text. The cover has the index 0.
+/// Draws the slide with this index or else the last one, and returns it with its text. The cover
+/// has the index 0.
 pub(crate) fn draw_slide(
     deck: &SlideDeck,
     index: usize,

@@ -47,7 +47,8 @@ fn sheet<const N: usize>(
     }
 }
 
-/// Returns the remarks on the review, on marked devices, on late decisions, and on answers that are missing from the file.
+/// Returns the remarks on the review, on marked devices, on late decisions, and on answers that are
+/// missing from the file.
 fn notice_sheet(record: &RecordFacts) -> WorkbookSheet {
     let mut remarks = record.review.remarks.clone();
     remarks.extend(record.people.iter().flat_map(|it| &it.marked_devices).cloned());
@@ -135,7 +136,8 @@ fn question_sheet(record: &RecordFacts) -> WorkbookSheet {
     sheet(tr!("reports-sheet-questions"), header, rows.collect())
 }
 
-/// Returns the answers in the form that can be imported again, with the numbers of levels instead of their ids.
+/// Returns the answers in the form that can be imported again, with the numbers of levels instead
+/// of their ids.
 fn answer_sheet(record: &RecordFacts) -> WorkbookSheet {
     let framework = &record.full_framework;
     let number = |question: &str, level: &str| {

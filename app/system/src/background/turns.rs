@@ -1,6 +1,8 @@
-//! Turns at a data folder: `muster serve` closes it while a window or a command needs its network or its files.
+//! Turns at a data folder: `muster serve` closes it while a window or a command needs its network
+//! or its files.
 //!
-//! Each side holds a shared lock on a file of its own, and then looks at the other's. A killed process frees its lock.
+//! Each side holds a shared lock on a file of its own, and then looks at the other's. A killed
+//! process frees its lock.
 
 use std::{
     fs::{File, TryLockError},

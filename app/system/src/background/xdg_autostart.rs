@@ -1,7 +1,8 @@
 //! The login entry on Linux: a desktop file in the user's autostart folder.
 //!
-//! `auto-launch` isn't used here, because it ignores `XDG_CONFIG_HOME` and the marks with which desktops disable an entry.
-//! Sources: Desktop Application Autostart Specification; Desktop Entry Specification, “The Exec key”.
+//! `auto-launch` isn't used here, because it ignores `XDG_CONFIG_HOME` and the marks with which
+//! desktops disable an entry. Sources: Desktop Application Autostart Specification; Desktop Entry
+//! Specification, “The Exec key”.
 
 use std::{
     fs, io,

@@ -1,7 +1,8 @@
 //! The two files of the diagnostic log. A full file replaces the older one.
 //!
-//! All processes on a data directory share them. Each line is appended in one write to a newly opened file, so lines don't
-//! mix, and no process keeps writing to a file that another has replaced.
+//! All processes on a data directory share them. Each line is appended in one write to a newly
+//! opened file, so lines don't mix, and no process keeps writing to a file that another has
+//! replaced.
 
 use std::{
     fs::{self, File, OpenOptions, TryLockError},
@@ -18,7 +19,8 @@ pub(super) fn append_line(data_dir: &Path, line: &str) -> io::Result<()> {
     let path = data_dir.join(CURRENT);
     let mut file = open_for_appending(&path)?;
     if file.metadata()?.len() >= MAX_SIZE {
-        // The lock and the second look keep two processes from both replacing the older file. Logging never waits.
+        // The lock and the second look keep two processes from both replacing the older file.
+        // Logging never waits.
         if matches!(file.try_lock(), Err(TryLockError::WouldBlock)) {
             return Err(io::ErrorKind::WouldBlock.into());
         }

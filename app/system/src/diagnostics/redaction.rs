@@ -1,8 +1,8 @@
 //! Reduces events and panics to the parts that can't hold a user's data.
 //!
 //! An event keeps its place in the source, its message, and fields that are integers or booleans. A
-//! test of the architecture checks that every message is a literal. No other text is ever copied: an error is only
-//! classified.
+//! test of the architecture checks that every message is a literal. No other text is ever copied:
+//! an error is only classified.
 
 use std::{fmt, io, panic::PanicHookInfo};
 
@@ -41,14 +41,16 @@ pub(super) fn describe_event(event: &Event<'_>) -> String {
     fields.0.join(" ")
 }
 
-/// Returns the place of a panic, with its message if that is a literal. A formatted message may quote data.
+/// Returns the place of a panic, with its message if that is a literal. A formatted message may
+/// quote data.
 pub(super) fn describe_panic(info: &PanicHookInfo<'_>) -> String {
     let message = info.payload().downcast_ref::<&'static str>().unwrap_or(&"message withheld");
     let place = info.location().map(|it| format!("{}:{}", path_from_crate(it.file()), it.line()));
     format!("panic at {}: {message}", place.unwrap_or_default())
 }
 
-/// Removes the folders above the crate from the path of a source file. They may name the user who built the program.
+/// Removes the folders above the crate from the path of a source file. They may name the user who
+/// built the program.
 fn path_from_crate(file: &str) -> String {
     let parts: Vec<&str> = file.split(['/', '\\']).collect();
     let source_folder = parts.iter().rposition(|it| *it == "src").unwrap_or(parts.len());

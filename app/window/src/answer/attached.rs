@@ -1,4 +1,5 @@
-//! Attachments of the current answer: files and links. Attaches chosen files, and removes attached ones.
+//! Attachments of the current answer: files and links. Attaches chosen files, and removes attached
+//! ones.
 
 use std::path::PathBuf;
 
@@ -41,7 +42,8 @@ impl AttachmentState {
         self.place.is_some()
     }
 
-    /// Returns whether a file is on its way. It is passed on in any frame, also after the page was left.
+    /// Returns whether a file is on its way. It is passed on in any frame, also after the page was
+    /// left.
     pub(crate) fn is_reading(&self) -> bool {
         self.chosen_file.is_some()
     }
@@ -86,7 +88,8 @@ fn why_not(
     if let Some(reason) = question.read_only {
         return Some(reason.to_owned());
     }
-    // The card has an answer as soon as it is sent, and the node saves that before it attaches a file.
+    // The card has an answer as soon as it is sent, and the node saves that before it attaches a
+    // file.
     if question.card.answer.is_none() {
         return Some(refusal::headline(&Refusal::NoAnswerToProve));
     }
@@ -127,7 +130,8 @@ pub fn attach_dropped(ctx: &Context, cx: &mut PageContext<'_, AnswerPageState>, 
     }
 }
 
-/// Returns the kind of evidence that a question asks for. Attached files count as evidence of that kind.
+/// Returns the kind of evidence that a question asks for. Attached files count as evidence of that
+/// kind.
 fn expected_kind(
     cx: &PageContext<'_, AnswerPageState>,
     review: ReviewId,

@@ -1,4 +1,5 @@
-//! A later review on one page: last time's answers as rows. The user unfolds those that have changed, and sends.
+//! A later review on one page: last time's answers as rows. The user unfolds those that have
+//! changed, and sends.
 
 use egui::{Key, Ui};
 use muster_core::text::{
@@ -205,8 +206,8 @@ fn draw_footer(
     });
 }
 
-/// Draws the button that ends an interview with last time's answers, if any are left to keep. It is never blue: only the
-/// interviewer knows whether the guest has said so.
+/// Draws the button that ends an interview with last time's answers, if any are left to keep. It is
+/// never blue: only the interviewer knows whether the guest has said so.
 pub(super) fn draw_keep_rest(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerPageState>,
@@ -222,7 +223,8 @@ pub(super) fn draw_keep_rest(
     }
 }
 
-/// Saves the last answer to every question that has none today. A question with unfinished input stays open.
+/// Saves the last answer to every question that has none today. A question with unfinished input
+/// stays open.
 pub(super) fn keep_rest(cx: &mut PageContext<'_, AnswerPageState>, now: f64) {
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return };
     let state = &*cx.page_state;

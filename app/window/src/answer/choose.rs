@@ -1,5 +1,5 @@
-//! Actions on the current question that have both a key and a button, such as choosing a level or marking the question
-//! for later.
+//! Actions on the current question that have both a key and a button, such as choosing a level or
+//! marking the question for later.
 
 use muster_core::text::{i18n::tr, labels};
 use muster_scoring::answer::{Answer, AnswerBasis, AnswerValue};
@@ -97,8 +97,8 @@ fn report_dropped_basis(cx: &mut PageContext<'_, AnswerPageState>, old: &Answer,
     }
 }
 
-/// Saves `answer` unless it is the current one. If there are conflicting answers, saving the current one settles the
-/// conflict.
+/// Saves `answer` unless it is the current one. If there are conflicting answers, saving the
+/// current one settles the conflict.
 fn change_answer(
     question: &CurrentQuestion<'_>,
     cx: &mut PageContext<'_, AnswerPageState>,
@@ -147,7 +147,8 @@ pub(super) fn choose_basis(
             AnswerBasis::Tested(today)
         }
     };
-    // The typed day is left out, because `build_answer` would otherwise change the basis to “tested”.
+    // The typed day is left out, because `build_answer` would otherwise change the basis to
+    // “tested”.
     let fields = AnswerFields { day: String::new(), ..editor::current_fields(cx, question) };
     if let Ok(answer) = fields.build_answer(stored.value.clone(), Some(basis), Some(stored), today)
     {

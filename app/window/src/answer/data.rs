@@ -143,7 +143,8 @@ impl<'a> AnswerContext<'a> {
         lane.notes.get(question).or(kept).map_or("", String::as_str)
     }
 
-    /// Returns whether the respondent's devices have conflicting answers to `question`, and one can still be chosen.
+    /// Returns whether the respondent's devices have conflicting answers to `question`, and one can
+    /// still be chosen.
     pub fn is_conflict(&self, question: &NodeId) -> bool {
         let stated = self.lane().and_then(|it| it.answers.get(question));
         self.review.state == ReviewState::Open
@@ -161,7 +162,8 @@ impl<'a> AnswerContext<'a> {
         self.workspace.may(Permission::Answer(self.review.id, self.guest)).err()
     }
 
-    /// Returns the progress of the respondent with `questions`, including answers that aren't saved yet.
+    /// Returns the progress of the respondent with `questions`, including answers that aren't saved
+    /// yet.
     pub fn progress(&self, questions: &[&Node]) -> Progress {
         Progress::count(self.framework, questions, |it| self.answer(it).is_some())
     }
@@ -178,7 +180,8 @@ impl<'a> AnswerContext<'a> {
 pub enum AnswerStatus {
     /// Not answered.
     Unanswered,
-    /// A level with its number. `step` is its position on the scale and the number of levels, which decide the colour.
+    /// A level with its number. `step` is its position on the scale and the number of levels, which
+    /// decide the colour.
     Level { number: usize, step: (usize, usize) },
     /// “Don't know”.
     DontKnow,
@@ -227,7 +230,8 @@ impl AnswerStatus {
 /// One line of the list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AnswerLine {
-    /// Heading of a dimension, with the number of its required questions that are answered, and of all.
+    /// Heading of a dimension, with the number of its required questions that are answered, and of
+    /// all.
     Dimension { title: String, answered: usize, total: usize },
     /// A question.
     Question(AnswerRow),
@@ -316,7 +320,8 @@ impl AnswerPage {
         lines.extend(closing.map(|it| AnswerLine::Question(AnswerRow::new(context, it, flagged))));
         let scope = labels::scope(context.workspace, context.review);
         let changed = changed_since_submission(context);
-        // A change that is no draft is submitted again automatically, unless its device didn't know of the submission yet.
+        // A change that is no draft is submitted again automatically, unless its device didn't know
+        // of the submission yet.
         let may_submit =
             context.workspace.may(Permission::Submit(context.review.id, context.guest)).is_ok();
         let is_submitted =
@@ -355,9 +360,11 @@ impl AnswerPage {
         all.get(target).map(|it| (*it).clone())
     }
 
-    /// Returns the first unanswered question after `from`, else the one that follows it; `None` at the end.
+    /// Returns the first unanswered question after `from`, else the one that follows it; `None` at
+    /// the end.
     ///
-    /// Once only optional questions are open, nothing is skipped, unless `from` is the question that was `just_answered`.
+    /// Once only optional questions are open, nothing is skipped, unless `from` is the question
+    /// that was `just_answered`.
     pub fn next(&self, from: &NodeId, just_answered: Option<&NodeId>) -> Option<&NodeId> {
         let after = || self.rows().skip_while(|it| it.id != *from).skip(1);
         let unanswered = after().find(|it| it.status == AnswerStatus::Unanswered);
@@ -384,7 +391,8 @@ impl AnswerPage {
     }
 }
 
-/// Returns the questions that `filter` lets through. `asked` are the assigned ones, or all if none is assigned.
+/// Returns the questions that `filter` lets through. `asked` are the assigned ones, or all if none
+/// is assigned.
 fn listed_questions<'a>(
     context: &AnswerContext<'a>,
     filter: AnswerFilter,
@@ -438,7 +446,8 @@ fn phase_note(context: &AnswerContext<'_>) -> Option<&'static str> {
     })
 }
 
-/// Returns the number of answers that changed since the respondent submitted; `None` if they haven't.
+/// Returns the number of answers that changed since the respondent submitted; `None` if they
+/// haven't.
 fn changed_since_submission(context: &AnswerContext<'_>) -> Option<usize> {
     let lane = context.lane()?;
     let (at, _) = lane.submitted.as_ref()?;

@@ -28,8 +28,9 @@ use crate::{
     },
 };
 
-/// Returns the typed fields of the current question while they are unsaved or still based on the stored answer.
-/// Otherwise returns the fields of the stored answer, which another device may have changed.
+/// Returns the typed fields of the current question while they are unsaved or still based on the
+/// stored answer. Otherwise returns the fields of the stored answer, which another device may have
+/// changed.
 pub(super) fn current_fields(
     cx: &PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
@@ -88,7 +89,8 @@ fn draw_answer(
     edit_fields(ui, cx, question, |ui, cx, fields| {
         let mut has_left_field = draw_answer_field(ui, cx, question, fields);
         draw_kept_number(ui, cx, question);
-        // In a window of little height the guidance follows the levels, so that they are visible without scrolling.
+        // In a window of little height the guidance follows the levels, so that they are visible
+        // without scrolling.
         if layout::has_little_height(ui) {
             draw_guidance(ui, cx, question.card);
         }
@@ -110,7 +112,8 @@ fn draw_answer(
     }
 }
 
-/// Draws a completed routine, and offers its day as the day of the test. Returns whether the user took it.
+/// Draws a completed routine, and offers its day as the day of the test. Returns whether the user
+/// took it.
 fn draw_routine_test(
     ui: &mut Ui,
     question: &CurrentQuestion<'_>,
@@ -135,7 +138,8 @@ fn draw_routine_test(
     is_taken
 }
 
-/// Draws the state of the review if it affects answering, and the promise before the first question.
+/// Draws the state of the review if it affects answering, and the promise before the first
+/// question.
 fn draw_notices(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerPageState>,
@@ -217,8 +221,8 @@ fn draw_erase_button(
     }
 }
 
-/// Lets `draw` edit the fields of the current question, and keeps the input. It is saved at once if `draw` returns that
-/// the user has left a field.
+/// Lets `draw` edit the fields of the current question, and keeps the input. It is saved at once if
+/// `draw` returns that the user has left a field.
 pub(super) fn edit_fields(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerPageState>,
@@ -226,7 +230,8 @@ pub(super) fn edit_fields(
     draw: impl FnOnce(&mut Ui, &mut PageContext<'_, AnswerPageState>, &mut AnswerFields) -> bool,
 ) {
     let mut fields = current_fields(cx, question);
-    // If the review becomes read-only while the user types, the field stays enabled and keeps its text.
+    // If the review becomes read-only while the user types, the field stays enabled and keeps its
+    // text.
     let has_input = cx.page_state.typed.contains_key(question.place);
     // An answer that can't be changed any more still has to be legible.
     if question.read_only.is_some() {
@@ -239,7 +244,8 @@ pub(super) fn edit_fields(
         fields.mark_unsaved(SaveTrigger::PauseSince(question.now));
         cx.page_state.typed.insert(question.place.clone(), fields.clone());
     } else if question.read_only.is_none() && ui.ctx().text_edit_focused() {
-        // A field has the focus. This entry keeps it enabled if the review becomes read-only: see `has_input`.
+        // A field has the focus. This entry keeps it enabled if the review becomes read-only: see
+        // `has_input`.
         let typed = &mut cx.page_state.typed;
         typed.entry(question.place.clone()).or_insert_with(|| fields.clone());
     }
@@ -248,7 +254,8 @@ pub(super) fn edit_fields(
     }
 }
 
-/// Returns whether note, basis and evidence are shown. Once they are needed, they stay until another question is shown.
+/// Returns whether note, basis and evidence are shown. Once they are needed, they stay until
+/// another question is shown.
 fn unfold_details(
     cx: &mut PageContext<'_, AnswerPageState>,
     question: &CurrentQuestion<'_>,
@@ -431,8 +438,8 @@ fn draw_answer_field(
     }
 }
 
-/// Names the saved number while the field holds a number that is refused. The beginning of that number may have been
-/// saved during a pause in typing.
+/// Names the saved number while the field holds a number that is refused. The beginning of that
+/// number may have been saved during a pause in typing.
 fn draw_kept_number(
     ui: &mut Ui,
     cx: &PageContext<'_, AnswerPageState>,
@@ -450,8 +457,8 @@ fn draw_kept_number(
 
 /// Draws `field`, and gives it the focus if that was requested. Returns whether it lost the focus.
 ///
-/// Tab leads from an answer or a reason to the note. A typed space would press the buttons between them, which replace
-/// the answer. Shift+Tab reaches those buttons.
+/// Tab leads from an answer or a reason to the note. A typed space would press the buttons between
+/// them, which replace the answer. Shift+Tab reaches those buttons.
 pub(super) fn draw_field(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerPageState>,
@@ -492,7 +499,8 @@ fn draw_previous_answer(
     }
 }
 
-/// Draws the field for the reason why the question doesn't apply. Returns whether it lost the focus.
+/// Draws the field for the reason why the question doesn't apply. Returns whether it lost the
+/// focus.
 fn draw_reason(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerPageState>,
@@ -525,7 +533,8 @@ fn draw_reason(
     has_left_field
 }
 
-/// Draws the basis of the answer, with the day of the test. Returns whether the field for the day lost the focus.
+/// Draws the basis of the answer, with the day of the test. Returns whether the field for the day
+/// lost the focus.
 fn draw_basis(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerPageState>,
@@ -559,7 +568,8 @@ fn draw_basis(
         }
         let is_tested = current == BasisChoice::Tested;
         if !is_tested && !fields.day.trim().is_empty() {
-            // An unsaved day stays in its field until the question is left, so that it can be corrected.
+            // An unsaved day stays in its field until the question is left, so that it can be
+            // corrected.
             cx.page_state.asks_day_of = Some(question.card.id.clone());
         }
         let is_asked = cx.page_state.asks_day_of.as_ref() == Some(&question.card.id);
@@ -578,8 +588,8 @@ fn draw_basis(
 
 /// Draws the fields for comment and evidence. Returns whether one of them lost the focus.
 ///
-/// If “not applicable” is chosen and lacks its reason, Escape moves the focus to that field: the answer can't be saved
-/// without a reason.
+/// If “not applicable” is chosen and lacks its reason, Escape moves the focus to that field: the
+/// answer can't be saved without a reason.
 fn draw_text_fields(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerPageState>,
@@ -607,7 +617,8 @@ fn draw_text_fields(
     has_left_field
 }
 
-/// Returns the hint of a field with the key that focuses the field, if the question has single-key shortcuts.
+/// Returns the hint of a field with the key that focuses the field, if the question has single-key
+/// shortcuts.
 fn hint_with_key(hint: &str, key: &str) -> String {
     if key.is_empty() { hint.to_owned() } else { format!("{hint} ({key})") }
 }
@@ -756,7 +767,8 @@ fn draw_status(
     });
 }
 
-/// Returns the field to correct before the question is left, if any. A question can be left without an answer.
+/// Returns the field to correct before the question is left, if any. A question can be left without
+/// an answer.
 fn field_to_correct(problem: FieldProblem) -> Option<EditorField> {
     match problem {
         FieldProblem::NoAnswer => None,

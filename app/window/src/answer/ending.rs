@@ -1,7 +1,7 @@
 //! The end of answering: what is still missing, or where the answers are now.
 //!
-//! A person alone goes on to the result, and a facilitator to Collect. Only a respondent stays, because their answers
-//! still have to reach a facilitator.
+//! A person alone goes on to the result, and a facilitator to Collect. Only a respondent stays,
+//! because their answers still have to reach a facilitator.
 
 use egui::Ui;
 use muster_base::{ids::NodeId, time::Timestamp};
@@ -40,8 +40,8 @@ use crate::{
 /// Width of the page.
 const WIDTH: f32 = 560.0;
 
-/// Returns whether the page opens on its ending: for a respondent who has submitted or has only that left to do, and for an
-/// observer.
+/// Returns whether the page opens on its ending: for a respondent who has submitted or has only
+/// that left to do, and for an observer.
 pub(super) fn comes_first(context: &AnswerContext<'_>) -> bool {
     let has_submitted = context.lane().is_some_and(|it| it.submitted.is_some());
     let may_answer = context.workspace.own_member().is_some_and(Member::may_answer);

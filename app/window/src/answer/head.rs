@@ -1,4 +1,5 @@
-//! The header of Answer: whose answers these are, the progress, and the buttons for the list and the ending.
+//! The header of Answer: whose answers these are, the progress, and the buttons for the list and
+//! the ending.
 
 use egui::{Frame, Margin, Panel, Ui};
 use muster_core::{
@@ -113,7 +114,8 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, page: &A
     }
 }
 
-/// Draws the way out of an interview. One with unanswered questions is left unfinished, to be continued.
+/// Draws the way out of an interview. One with unanswered questions is left unfinished, to be
+/// continued.
 fn draw_close(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
     if Button::secondary(tr!("shell-close")).ui(ui).clicked() {
         if page.progress.is_complete() && page.why_not.is_none() && !cx.page_state.is_at_end {

@@ -38,7 +38,8 @@ const MIN_WIDTH_WITH_COLUMNS: f32 = 860.0;
 /// State of one interview.
 #[derive(Debug, Default)]
 pub(super) struct InterviewState {
-    /// Whether other people's answers are unfolded. They aren't at first, because the guest may see the screen.
+    /// Whether other people's answers are unfolded. They aren't at first, because the guest may see
+    /// the screen.
     shows_others: bool,
     /// Whether the last frame had a click, which takes the focus from the note.
     was_clicked: bool,

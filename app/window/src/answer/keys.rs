@@ -1,4 +1,5 @@
-//! Keyboard shortcuts for answering. They work only if no text field has the focus and no dialog, list or menu is open.
+//! Keyboard shortcuts for answering. They work only if no text field has the focus and no dialog,
+//! list or menu is open.
 
 use egui::{Context, Event, Key, Modifiers};
 use muster_scoring::answer::AnswerValue;
@@ -38,9 +39,9 @@ pub(super) enum KeyAction {
     Step(isize),
 }
 
-/// Gives the focus to the answer field of a question that is answered by typing: when the question is opened, and when
-/// the user edits text while no widget has the focus. A question that was reached with an arrow key doesn't take the
-/// focus, so that the arrow keys keep working.
+/// Gives the focus to the answer field of a question that is answered by typing: when the question
+/// is opened, and when the user edits text while no widget has the focus. A question that was
+/// reached with an arrow key doesn't take the focus, so that the arrow keys keep working.
 pub(super) fn focus_answer_field(
     ctx: &Context,
     question: &CurrentQuestion<'_>,
@@ -56,7 +57,8 @@ pub(super) fn focus_answer_field(
         own_state.awaits_focus = false;
         return;
     }
-    // The request waits: a dialog that has opened the question still blocks the page in the next frame.
+    // The request waits: a dialog that has opened the question still blocks the page in the next
+    // frame.
     if cx.state.overlay != Overlay::None || dialog::is_any_open(ctx) {
         return;
     }
@@ -76,8 +78,8 @@ pub(super) fn edits_text(event: &Event) -> bool {
     matches!(event, Event::Text(_) | Event::Paste(_))
 }
 
-/// Returns the action of a key pressed in this frame, and removes the key from the frame. Letters and digits aren't
-/// shortcuts while the current question is answered by typing.
+/// Returns the action of a key pressed in this frame, and removes the key from the frame. Letters
+/// and digits aren't shortcuts while the current question is answered by typing.
 pub(super) fn pressed_action(
     ctx: &Context,
     state: &WindowState,

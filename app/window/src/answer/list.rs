@@ -20,7 +20,8 @@ use crate::{
     widgets::{ToggleState, layout, picker, text},
 };
 
-/// Height of a line of the list. All lines have this height, because the scroll position is computed from it.
+/// Height of a line of the list. All lines have this height, because the scroll position is
+/// computed from it.
 const ROW_HEIGHT: f32 = 28.0;
 
 /// Page width above which the list fits beside the question.
@@ -97,7 +98,8 @@ pub(super) fn ui(
     is_chosen
 }
 
-/// Returns whether a line contains the `words` typed into the filter. Headings are only listed without a filter.
+/// Returns whether a line contains the `words` typed into the filter. Headings are only listed
+/// without a filter.
 fn matches_filter(line: &AnswerLine, words: &FilterWords, framework: Option<&Framework>) -> bool {
     match line {
         AnswerLine::Dimension { .. } => words.is_empty(),
@@ -121,7 +123,8 @@ fn draw_dimension(ui: &mut Ui, title: &str, answered: usize, total: usize) {
     );
 }
 
-/// Draws a question, which may be the current one or have unsaveable input. Returns whether it was pressed.
+/// Draws a question, which may be the current one or have unsaveable input. Returns whether it was
+/// pressed.
 fn draw_question(
     ui: &mut Ui,
     row: &AnswerRow,

@@ -1,7 +1,7 @@
 //! Input on Answer that isn't saved yet, and the functions that save, undo and restore it.
 //!
-//! Typed input becomes a *pending* answer when it is sent to the node, and is forgotten once the answer is in the
-//! workspace. If the node refuses it, its texts return to their fields.
+//! Typed input becomes a *pending* answer when it is sent to the node, and is forgotten once the
+//! answer is in the workspace. If the node refuses it, its texts return to their fields.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,7 +36,8 @@ pub struct AnswerPageState {
     pub(super) shows_list: bool,
     /// The row of a later review that was unfolded in the last frame.
     pub(super) unfolded: Option<NodeId>,
-    /// Whether a folded row had the focus in the last frame. Keys then aren't meant for the unfolded one.
+    /// Whether a folded row had the focus in the last frame. Keys then aren't meant for the
+    /// unfolded one.
     pub(super) has_focus_on_row: bool,
     /// Whether the user has folded the guidance out.
     pub(super) shows_guidance: bool,
@@ -50,7 +51,8 @@ pub struct AnswerPageState {
     /// Notes without an answer that were sent to the node and aren't saved yet.
     pub(super) pending_notes: BTreeMap<AnswerPlace, String>,
     pub(super) interview: InterviewState,
-    /// Time of the frame in which the last pending answer was added, in seconds since the window was opened.
+    /// Time of the frame in which the last pending answer was added, in seconds since the window
+    /// was opened.
     pub(super) sent_at: f64,
     /// Questions of the review with input that can't be saved yet, and the problem.
     pub(super) unsaveable: BTreeMap<NodeId, FieldProblem>,
@@ -66,7 +68,8 @@ pub struct AnswerPageState {
     pub(super) is_send_requested: bool,
     /// The field that gets the focus as soon as it is drawn.
     pub(super) requested_field: Option<EditorField>,
-    /// The question that shows the field “last done or tested on”, even if its answer isn't marked as tested.
+    /// The question that shows the field “last done or tested on”, even if its answer isn't marked
+    /// as tested.
     pub(super) asks_day_of: Option<NodeId>,
     /// The question in the last frame.
     pub(super) last_shown: Option<AnswerPlace>,
@@ -133,7 +136,8 @@ impl AnswerPageState {
         })
     }
 
-    /// Returns the note to save at `place`, if it was changed and the question has no answer. It is pending from then on.
+    /// Returns the note to save at `place`, if it was changed and the question has no answer. It is
+    /// pending from then on.
     pub(super) fn take_changed_note(
         &mut self,
         node_state: &NodeState,
@@ -153,9 +157,11 @@ impl AnswerPageState {
         Some(note)
     }
 
-    /// Returns `place` with the answer to save for its input; an answer of `None` clears the stored one.
+    /// Returns `place` with the answer to save for its input; an answer of `None` clears the stored
+    /// one.
     ///
-    /// Returns `None` if the input is invalid or changes nothing. Input that changes nothing is marked as saved.
+    /// Returns `None` if the input is invalid or changes nothing. Input that changes nothing is
+    /// marked as saved.
     pub(super) fn take_changed_answer(
         &mut self,
         node_state: &NodeState,
@@ -173,8 +179,9 @@ impl AnswerPageState {
         Some((place.clone(), answer))
     }
 
-    /// Notes that the input at `place` is saved in `answer`. The fields stay as typed while the question is shown: a
-    /// space at the end would otherwise disappear while the user is still typing.
+    /// Notes that the input at `place` is saved in `answer`. The fields stay as typed while the
+    /// question is shown: a space at the end would otherwise disappear while the user is still
+    /// typing.
     pub(super) fn note_saved(&mut self, place: &AnswerPlace, answer: Option<&Answer>) {
         if let Some(fields) = self.typed.get_mut(place) {
             fields.dirty = false;
@@ -185,8 +192,8 @@ impl AnswerPageState {
         }
     }
 
-    /// Returns the questions of the review in `context` with input that can't be saved yet. Evidence without a level
-    /// isn't one of them: the question counts as unanswered.
+    /// Returns the questions of the review in `context` with input that can't be saved yet.
+    /// Evidence without a level isn't one of them: the question counts as unanswered.
     pub(super) fn find_unsaveable(
         &self,
         context: &AnswerContext<'_>,
@@ -201,7 +208,8 @@ impl AnswerPageState {
         unsaveable.collect()
     }
 
-    /// Clears an unsaved “not applicable” at `place`; other input there stays. Returns whether there was one.
+    /// Clears an unsaved “not applicable” at `place`; other input there stays. Returns whether
+    /// there was one.
     pub(super) fn clear_unsaved_not_applicable(&mut self, place: &AnswerPlace) -> bool {
         let Some(fields) = self.typed.get_mut(place).filter(|it| it.adds_not_applicable()) else {
             return false;
@@ -215,8 +223,8 @@ impl AnswerPageState {
         true
     }
 
-    /// Undoes the last unsaved step on the current question: choosing “not applicable”, or clearing it. Returns whether
-    /// there was one.
+    /// Undoes the last unsaved step on the current question: choosing “not applicable”, or clearing
+    /// it. Returns whether there was one.
     pub fn undo_unsaved(&mut self) -> bool {
         let Some(place) = self.last_shown.clone() else { return false };
         if let Some((_, cleared)) = self.cleared_not_applicable.take_if(|(at, _)| *at == place) {
@@ -243,13 +251,15 @@ impl AnswerPageState {
         self.sent_at = now;
     }
 
-    /// Asks for the day on which the activity in `question` was last done or tested, as soon as the question is shown.
+    /// Asks for the day on which the activity in `question` was last done or tested, as soon as the
+    /// question is shown.
     pub fn ask_day(&mut self, question: NodeId) {
         self.asks_day_of = Some(question);
         self.requested_field = Some(EditorField::Day);
     }
 
-    /// Forgets the request for a day if another question is shown. An unanswered question has no field for it.
+    /// Forgets the request for a day if another question is shown. An unanswered question has no
+    /// field for it.
     pub(super) fn forget_day_request(&mut self, card: Option<&AnswerCard>) {
         self.asks_day_of =
             self.asks_day_of.take().filter(|it| card.is_some_and(|card| card.id == *it));
@@ -285,8 +295,8 @@ impl AnswerPageState {
         }
     }
 
-    /// Removes pending answers once the node has replied to all edits: `saving` is the number of those without a reply.
-    /// Text of a refused change is restored to its fields.
+    /// Removes pending answers once the node has replied to all edits: `saving` is the number of
+    /// those without a reply. Text of a refused change is restored to its fields.
     pub fn confirm_saved(&mut self, node_state: &NodeState, saving: usize, now: f64) {
         // `saving` includes an edit only from the frame after the one that sent it.
         if saving > 0 || now <= self.sent_at {

@@ -1,4 +1,5 @@
-//! Starts background sync as soon as there is something to sync, because a shutdown or a crash may skip the closing.
+//! Starts background sync as soon as there is something to sync, because a shutdown or a crash may
+//! skip the closing.
 
 use std::io;
 

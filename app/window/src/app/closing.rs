@@ -1,5 +1,5 @@
-//! Asks before the window closes while it holds typed text that isn't stored, answers that aren't sent, or replies that
-//! aren't recorded.
+//! Asks before the window closes while it holds typed text that isn't stored, answers that aren't
+//! sent, or replies that aren't recorded.
 
 use egui::{Context, Id, Ui, ViewportCommand};
 use muster_core::{collect::delivery, navigation::screen::Screen, text::i18n::tr};
@@ -38,8 +38,8 @@ pub(super) struct CloseGuard {
 }
 
 impl CloseGuard {
-    /// Cancels a request to close the window if there is a question, and opens it. Unsent answers are saved,
-    /// and replies have their files, so a second request goes through.
+    /// Cancels a request to close the window if there is a question, and opens it. Unsent answers
+    /// are saved, and replies have their files, so a second request goes through.
     pub(super) fn check_request(&mut self, ctx: &Context) {
         let is_requested = ctx.input(|it| it.viewport().close_requested());
         let is_confirmed = ctx.data(|it| it.get_temp::<ConfirmedClose>(Id::NULL)).is_some();
@@ -102,8 +102,8 @@ fn offer_replies(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, n: usiz
     result == DialogResult::Open
 }
 
-/// Offers to send the user's answers, and returns whether the question is still open. After Send the window stays, because
-/// the answers may need an email.
+/// Offers to send the user's answers, and returns whether the question is still open. After Send
+/// the window stays, because the answers may need an email.
 fn offer_send(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>) -> bool {
     let Some(shown) = cx.shown() else { return false };
     let status = delivery::describe_drafts(shown.workspace, shown.review);

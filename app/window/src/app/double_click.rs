@@ -1,5 +1,5 @@
-//! Drops the second half of a double click. The first half may have put another row under the pointer, which the user
-//! hasn't seen yet.
+//! Drops the second half of a double click. The first half may have put another row under the
+//! pointer, which the user hasn't seen yet.
 
 use egui::{Event, PointerButton, Pos2};
 
@@ -21,8 +21,8 @@ pub(super) struct DoubleClickFilter {
 }
 
 impl DoubleClickFilter {
-    /// Returns whether the window gets `event`, which arrived at `now`. A user who keeps clicking means it, so only
-    /// the second click is dropped.
+    /// Returns whether the window gets `event`, which arrived at `now`. A user who keeps clicking
+    /// means it, so only the second click is dropped.
     pub(super) fn passes(&mut self, event: &Event, now: f64) -> bool {
         let &Event::PointerButton { pos, button: PointerButton::Primary, pressed, .. } = event
         else {

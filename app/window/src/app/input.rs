@@ -1,5 +1,5 @@
-//! Queue of keys and clicks. Several can arrive in one frame. Each is handled only after the window shows the effect of
-//! the previous one, so that an answer goes to the question that the user saw.
+//! Queue of keys and clicks. Several can arrive in one frame. Each is handled only after the window
+//! shows the effect of the previous one, so that an answer goes to the question that the user saw.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -24,7 +24,8 @@ pub(super) struct InputQueue {
     events: VecDeque<Event>,
     /// Events that were passed on for a frame that isn't drawn yet.
     delivered: Vec<Event>,
-    /// Keys that are held down: maps each physical key to the logical key that it produced when it was pressed.
+    /// Keys that are held down: maps each physical key to the logical key that it produced when it
+    /// was pressed.
     held_keys: BTreeMap<Key, Key>,
     pub(super) double_clicks: DoubleClickFilter,
     /// Time of the latest input, in seconds.
@@ -44,7 +45,8 @@ impl InputQueue {
 
     /// Leaves in `input` the events that `reader` can take in this frame; the others wait.
     ///
-    /// If the frame before this one wasn't drawn, `input` begins with the events that were delivered for it.
+    /// If the frame before this one wasn't drawn, `input` begins with the events that were
+    /// delivered for it.
     pub(super) fn deliver(&mut self, input: &mut RawInput, reader: KeyReader, os: OperatingSystem) {
         let mut arrived = std::mem::take(&mut input.events);
         drop(arrived.drain(..self.delivered.len().min(arrived.len())));
@@ -63,8 +65,8 @@ impl InputQueue {
         let mut with_alt = false;
         for mut event in arrived {
             self.name_released_key(&mut event);
-            // Alt with a key is a shortcut, so the text event that follows it is dropped. Only on a Mac does Alt
-            // type characters.
+            // Alt with a key is a shortcut, so the text event that follows it is dropped. Only on a
+            // Mac does Alt type characters.
             let is_stray =
                 with_alt && os != OperatingSystem::Mac && matches!(event, Event::Text(_));
             with_alt = matches!(&event, Event::Key { pressed: true, modifiers, .. }
@@ -89,7 +91,8 @@ impl InputQueue {
             let is_last = ends_frame(&event, reader);
             next.push(event);
             if is_last {
-                // The text event of a key directly follows its key event, and belongs to the same frame.
+                // The text event of a key directly follows its key event, and belongs to the same
+                // frame.
                 next.extend(self.events.pop_front_if(|it| matches!(it, Event::Text(_))));
                 break;
             }
@@ -97,8 +100,8 @@ impl InputQueue {
         next
     }
 
-    /// Makes a key release report the same logical key as its press. If Shift is let go first, `?` is pressed but `/`
-    /// is released, and egui would consider `?` held down for ever.
+    /// Makes a key release report the same logical key as its press. If Shift is let go first, `?`
+    /// is pressed but `/` is released, and egui would consider `?` held down for ever.
     fn name_released_key(&mut self, event: &mut Event) {
         let Event::Key { key, physical_key: Some(position), pressed, .. } = event else { return };
         if *pressed {
@@ -109,8 +112,8 @@ impl InputQueue {
     }
 }
 
-/// Returns whether `event` may take the focus from a text field. egui moves the focus before the field reads its
-/// events, so text typed before `event` needs a frame of its own.
+/// Returns whether `event` may take the focus from a text field. egui moves the focus before the
+/// field reads its events, so text typed before `event` needs a frame of its own.
 fn leaves_field(event: &Event, reader: KeyReader) -> bool {
     reader == KeyReader::Field && ends_frame(event, reader)
 }

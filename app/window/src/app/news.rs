@@ -1,5 +1,5 @@
-//! Messages about changes by others, such as the reveal and the end of a review, and own changes that came too late to
-//! count.
+//! Messages about changes by others, such as the reveal and the end of a review, and own changes
+//! that came too late to count.
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{collect::late, people::join::joined, text::news};
@@ -8,10 +8,11 @@ use muster_sync::node::state::NodeState;
 /// Most sentences shown at once. The other events are listed under Messages.
 const MAX_LISTED: usize = 3;
 
-/// Returns sentences about the differences between two states of the node, at most [`MAX_LISTED`] for each workspace.
+/// Returns sentences about the differences between two states of the node, at most [`MAX_LISTED`]
+/// for each workspace.
 ///
-/// They report the user's changes that turned out to be too late, new events caused by other members, and results or
-/// admissions of members that changes by others have overturned.
+/// They report the user's changes that turned out to be too late, new events caused by other
+/// members, and results or admissions of members that changes by others have overturned.
 pub(super) fn news_since(before: &NodeState, after: &NodeState) -> Vec<(WorkspaceId, String)> {
     let mut listed = Vec::new();
     for (id, new) in &after.workspaces {

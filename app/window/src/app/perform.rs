@@ -72,7 +72,8 @@ impl App {
 
             Effect::ChangeSetting(change) => {
                 self.change_setting(change, now);
-                // If the language changed, framework texts are translated at the start of the next frame.
+                // If the language changed, framework texts are translated at the start of the next
+                // frame.
                 ctx.request_repaint();
             }
         }
@@ -88,7 +89,8 @@ impl App {
         self.save_settings(now);
     }
 
-    /// Passes `route` to its page, and performs that page's effects at once, so that the next frame shows all of it.
+    /// Passes `route` to its page, and performs that page's effects at once, so that the next frame
+    /// shows all of it.
     fn follow_route(&mut self, ctx: &egui::Context, route: Route) {
         let queued = self.effects.len();
         routing::follow(ctx, &mut self.page_context(), route);
@@ -113,7 +115,8 @@ impl App {
         self.send_changeset(id, changeset, ChangeOrigin::Page(undo, responder));
     }
 
-    /// Runs `command`. Undo reverts unsaved input first; otherwise Undo and Redo wait until pending changes are saved.
+    /// Runs `command`. Undo reverts unsaved input first; otherwise Undo and Redo wait until pending
+    /// changes are saved.
     fn run(&mut self, ctx: &egui::Context, command: WindowCommand, now: f64) {
         let is_on_answer = self.state.screen == Screen::Answer;
         if is_on_answer && command == WindowCommand::Undo && self.page_state.answer.undo_unsaved() {

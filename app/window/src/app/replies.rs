@@ -1,4 +1,5 @@
-//! Requests that the window itself waits for, not a page: changes, attachments, Sync now and Verify.
+//! Requests that the window itself waits for, not a page: changes, attachments, Sync now and
+//! Verify.
 
 use std::collections::VecDeque;
 

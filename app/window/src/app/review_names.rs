@@ -1,5 +1,5 @@
-//! Gives the pages of a signed or closed review the names that members have in it. Keeps notes and evidence off
-//! the full screen, which a whole meeting sees.
+//! Gives the pages of a signed or closed review the names that members have in it. Keeps notes and
+//! evidence off the full screen, which a whole meeting sees.
 
 use std::sync::Arc;
 

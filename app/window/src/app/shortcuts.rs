@@ -11,9 +11,9 @@ use crate::{
 
 /// Consumes the keys that belong to a command, and queues its effect.
 ///
-/// Shortcuts that print a character work only outside text fields, and those with Alt only while no text is being
-/// typed. While a dialog, list or menu is open, shortcuts can't change anything or open another page. The page
-/// takes the keys of the `overridden` command.
+/// Shortcuts that print a character work only outside text fields, and those with Alt only while no
+/// text is being typed. While a dialog, list or menu is open, shortcuts can't change anything or
+/// open another page. The page takes the keys of the `overridden` command.
 pub(super) fn handle_keys(
     ctx: &egui::Context,
     state: &WindowState,
@@ -23,8 +23,8 @@ pub(super) fn handle_keys(
 ) {
     let is_in_field = ctx.text_edit_focused();
     if !is_in_field && ctx.input(|it| it.events.iter().any(is_submit)) {
-        // Ctrl+Enter records an agreed answer or submits a form. Without this, egui would press the focused button as
-        // well.
+        // Ctrl+Enter records an agreed answer or submits a form. Without this, egui would press the
+        // focused button as well.
         focus::release(ctx);
     }
     let is_mac = ctx.os() == OperatingSystem::Mac;
@@ -63,8 +63,8 @@ pub(super) fn handle_keys(
         let is_allowed = is_always_allowed
             || !behind_dialog
             || (toggles_overlay && state.overlay != Overlay::None);
-        // Running a disabled command shows why it is disabled. Shortcuts without Ctrl or Alt are easily pressed by
-        // mistake, so they are ignored silently instead.
+        // Running a disabled command shows why it is disabled. Shortcuts without Ctrl or Alt are
+        // easily pressed by mistake, so they are ignored silently instead.
         if is_allowed && (command.why_not(state, node_state).is_none() || keys.ctrl || keys.alt) {
             // On a slow machine several presses come in one frame; each counts.
             effects.extend((0..presses).map(|_| Effect::Run(command)));
@@ -92,7 +92,8 @@ fn is_shortcut(event: &Event, keys: KeyShortcut) -> bool {
     let Event::Key { key, physical_key, pressed: true, modifiers, repeat } = event else {
         return false;
     };
-    // A key that is held down keeps enlarging text, but doesn't open and close the palette again and again.
+    // A key that is held down keeps enlarging text, but doesn't open and close the palette again
+    // and again.
     if *repeat && !matches!(keys.key, ShortcutKey::Plus | ShortcutKey::Minus) {
         return false;
     }

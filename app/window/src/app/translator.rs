@@ -23,8 +23,8 @@ struct TranslatedState {
 }
 
 impl FrameworkTranslator {
-    /// Returns `original` with framework texts in the language of `locale`. Only what changed since the last call is
-    /// translated.
+    /// Returns `original` with framework texts in the language of `locale`. Only what changed since
+    /// the last call is translated.
     pub(super) fn translate(&mut self, original: Arc<NodeState>, locale: Locale) -> Arc<NodeState> {
         let language = locale.code();
         if language == Locale::English.code() {

@@ -1,4 +1,5 @@
-//! Undo and redo in the window: sends the edit of a step, and shows a message that names the change.
+//! Undo and redo in the window: sends the edit of a step, and shows a message that names the
+//! change.
 
 use muster_core::text::{i18n::tr, labels};
 use muster_model::{content::edit::Edit, intent::Changeset};
@@ -32,7 +33,8 @@ impl App {
         self.state.undo.pop(direction, self.state.workspace?)
     }
 
-    /// Sends `step` as a new change. `origin` builds the origin of the change from the step that reverts it.
+    /// Sends `step` as a new change. `origin` builds the origin of the change from the step that
+    /// reverts it.
     fn apply_step(
         &mut self,
         step: UndoStep,
@@ -48,8 +50,8 @@ impl App {
         self.send_changeset(step.workspace, Changeset::unchecked(step.edits), origin(inverse));
     }
 
-    /// Returns the message for undoing or redoing `step`. It names the question and its value if one answer changed,
-    /// otherwise only the kind of change.
+    /// Returns the message for undoing or redoing `step`. It names the question and its value if
+    /// one answer changed, otherwise only the kind of change.
     fn describe_step(&self, step: &UndoStep, direction: UndoDirection) -> String {
         if let Some(question) = self.agreed_question(step) {
             return match direction {
@@ -79,10 +81,11 @@ impl App {
         Some(question_name(framework, framework.node(question)?))
     }
 
-    /// If `step` changes exactly one answer, returns the name of its question and the new value as text.
+    /// If `step` changes exactly one answer, returns the name of its question and the new value as
+    /// text.
     ///
-    /// For a guest's answer, the name includes the guest. The value is `None` if only the comment or the evidence
-    /// changes.
+    /// For a guest's answer, the name includes the guest. The value is `None` if only the comment
+    /// or the evidence changes.
     fn describe_answer(&self, step: &UndoStep) -> Option<(String, Option<String>)> {
         let [edit] = step.edits.as_slice() else { return None };
         let changed = written_answers(edit)?;

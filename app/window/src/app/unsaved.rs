@@ -1,5 +1,5 @@
-//! Stores text that is typed and not saved yet, for each workspace, so that it survives closing the window or a
-//! crash.
+//! Stores text that is typed and not saved yet, for each workspace, so that it survives closing the
+//! window or a crash.
 
 use std::{collections::BTreeMap, thread, time::Duration};
 
@@ -64,8 +64,8 @@ impl App {
         }
     }
 
-    /// Stores the current unsaved text. Does nothing while a change is being saved: if the node refuses the
-    /// change, its text is restored from the earlier copy.
+    /// Stores the current unsaved text. Does nothing while a change is being saved: if the node
+    /// refuses the change, its text is restored from the earlier copy.
     pub(super) fn store_unsaved_texts(&mut self) {
         if self.state.saving > 0 || self.state.read_only.is_some() {
             return;
@@ -81,7 +81,8 @@ impl App {
         }
     }
 
-    /// Saves all input that is valid, waits until it is on disk, and stores unfinished input as unsaved text.
+    /// Saves all input that is valid, waits until it is on disk, and stores unfinished input as
+    /// unsaved text.
     pub(super) fn save_before_closing(&mut self, ctx: &egui::Context) {
         let mut cx = self.page_context();
         answer::save_and_leave(&mut cx.for_answer());
@@ -102,7 +103,8 @@ impl App {
             thread::sleep(POLL_INTERVAL);
         }
         editor::finish_tasks(&mut self.page_context().for_result());
-        // The page Answer normally confirms sent answers in a later frame. There is none, so they are confirmed here.
+        // The page Answer normally confirms sent answers in a later frame. There is none, so they
+        // are confirmed here.
         let after_last_frame = f64::INFINITY;
         let saving = self.state.saving;
         self.page_state.answer.confirm_saved(&self.node_state, saving, after_last_frame);

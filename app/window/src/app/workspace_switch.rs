@@ -1,7 +1,7 @@
 //! Keeps the state of each workspace apart: page states with their tasks, and messages.
 //!
-//! **Invariant:** the window holds the state of the workspace shown. That of the others is set aside until they are
-//! shown again.
+//! **Invariant:** the window holds the state of the workspace shown. That of the others is set
+//! aside until they are shown again.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! Carries a request of any type to the node's thread, and its reply back to the [`Task`] that waits for it.
+//! Carries a request of any type to the node's thread, and its reply back to the [`Task`] that
+//! waits for it.
 
 use std::{any::Any, fmt, path::PathBuf, pin::Pin};
 
@@ -13,8 +14,8 @@ pub trait Request: fmt::Debug + Send + 'static {
     /// Result of the request if it succeeds.
     type Reply: Send + 'static;
 
-    /// Whether the request changes a workspace. Changes are made one after the other, in the order of their requests,
-    /// and are finished before the window closes.
+    /// Whether the request changes a workspace. Changes are made one after the other, in the order
+    /// of their requests, and are finished before the window closes.
     const IS_CHANGE: bool = false;
 
     /// Carries out the request, on the thread of the node.

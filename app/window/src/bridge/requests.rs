@@ -1,4 +1,5 @@
-//! The requests that the window sends to the node. Most call one method of [`NodeHandle`] with their fields.
+//! The requests that the window sends to the node. Most call one method of [`NodeHandle`] with
+//! their fields.
 
 use std::{collections::BTreeMap, fmt, path::PathBuf, sync::Arc};
 
@@ -137,7 +138,8 @@ impl Request for CreateExample {
 
     async fn run(self, context: RequestContext) -> Result<WorkspaceId, Advice> {
         let RequestContext { node, data_dir, wake } = context;
-        // The example runs several nodes. A separate thread keeps them apart from the node of the window.
+        // The example runs several nodes. A separate thread keeps them apart from the node of the
+        // window.
         let runtime = tokio::runtime::Handle::current();
         let created = tokio::task::spawn_blocking(move || {
             let mut report_step = |step: &str| {

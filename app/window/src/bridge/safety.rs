@@ -1,4 +1,5 @@
-//! Requests that erase the kept recovery code and protect the key. They may wait for the system's keychain.
+//! Requests that erase the kept recovery code and protect the key. They may wait for the system's
+//! keychain.
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{
@@ -45,7 +46,8 @@ impl Request for SecureWorkspace {
         let explain = |err: CommandError| window_advice(&err);
         let chosen = SafetyStep::KeyProtection;
         if matches!(self.key, Some(KeyChoice::Passphrase(_) | KeyChoice::Plain)) {
-            // This comes first: without the code, the key would move into the keychain whatever the user chose.
+            // This comes first: without the code, the key would move into the keychain whatever the
+            // user chose.
             node.note_safety_step(workspace, chosen).await.map_err(explain)?;
         }
         if self.has_code {
@@ -97,7 +99,8 @@ impl Request for UnlockFromKeychain {
     }
 }
 
-/// Runs `work` on a thread of its own, so that the node goes on while the keychain waits for the user.
+/// Runs `work` on a thread of its own, so that the node goes on while the keychain waits for the
+/// user.
 async fn run_blocking<T: Send + 'static>(
     work: impl Future<Output = T> + Send + 'static,
 ) -> Result<T, Advice> {

@@ -107,7 +107,8 @@ impl Offer {
         Self { why_not: workspace.may(permission).err().map(|it| refusal::headline(&it)), ..self }
     }
 
-    /// Draws `button`, which chooses the action. In a read-only workspace it can only lead to another page.
+    /// Draws `button`, which chooses the action. In a read-only workspace it can only lead to
+    /// another page.
     pub(super) fn draw(
         &self,
         ui: &mut Ui,

@@ -1,4 +1,5 @@
-//! The dialog that adds people from a list. Those who answer in Muster are invited; the others become guests.
+//! The dialog that adds people from a list. Those who answer in Muster are invited; the others
+//! become guests.
 
 mod row;
 mod rows;
@@ -72,7 +73,8 @@ struct AddForm {
     own_share: Option<OwnShare>,
     /// The user's email address for the invitations; `None` until its field is drawn.
     own_address: Option<String>,
-    /// Height of the choices and fields below the rows in the last frame. The rows leave room for them.
+    /// Height of the choices and fields below the rows in the last frame. The rows leave room for
+    /// them.
     height_below: f32,
 }
 
@@ -183,7 +185,8 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     }
 }
 
-/// Draws the dialog's content. Returns the button that was pressed, and the changes if they are valid.
+/// Draws the dialog's content. Returns the button that was pressed, and the changes if they are
+/// valid.
 fn draw_form(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
@@ -239,7 +242,8 @@ fn draw_form(
     (dialog::confirm(ui, confirm), additions.ok())
 }
 
-/// Draws the user's share, the choices for all rows, and the user's own details. Returns the reason if a name is missing.
+/// Draws the user's share, the choices for all rows, and the user's own details. Returns the reason
+/// if a name is missing.
 fn draw_below_rows(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
@@ -269,7 +273,8 @@ fn draw_below_rows(
     missing_name
 }
 
-/// Divides the new people into invitees and guests. The error is the reason why they can't be added.
+/// Divides the new people into invitees and guests. The error is the reason why they can't be
+/// added.
 fn prepare_additions(
     cx: &PageContext<'_, PageState>,
     workspace: &Workspace,
@@ -330,7 +335,8 @@ fn save_own_address(cx: &mut PageContext<'_, PageState>, form: &AddForm) {
     }
 }
 
-/// Draws the way of answering of all rows, the role of those who are invited, and the link that gives the rest an area.
+/// Draws the way of answering of all rows, the role of those who are invited, and the link that
+/// gives the rest an area.
 fn draw_choices_for_all(
     ui: &mut Ui,
     workspace: &Workspace,
@@ -374,7 +380,8 @@ fn draw_choices_for_all(
     ui.add_space(theme::XS);
 }
 
-/// Offers Other for the rest. That needs a row with an area first, or one click would give all of a team three questions.
+/// Offers Other for the rest. That needs a row with an area first, or one click would give all of a
+/// team three questions.
 fn offer_other(ui: &mut Ui, list: &mut rows::PeopleList, known: &KnownPeople, areas: &[Area]) {
     let (open, chosen) = list.find_open(known, areas);
     if open.is_empty() || chosen == 0 || !areas.contains(&Area::Other) {
@@ -390,7 +397,8 @@ fn offer_other(ui: &mut Ui, list: &mut rows::PeopleList, known: &KnownPeople, ar
     }
 }
 
-/// Adds the recipient of an invitation as a guest who answers by `route`, and revokes the invitation.
+/// Adds the recipient of an invitation as a guest who answers by `route`, and revokes the
+/// invitation.
 pub(super) fn replace_invitation(
     cx: &mut PageContext<'_, PageState>,
     id: InviteId,

@@ -1,8 +1,8 @@
-//! The one dialog for asking: requests, reminders, thanks, requests for the status of actions, and the user's own
-//! answers. `replies` reads what comes back.
+//! The one dialog for asking: requests, reminders, thanks, requests for the status of actions, and
+//! the user's own answers. `replies` reads what comes back.
 //!
-//! The user opens each mail in a mail program, and says when they are sent. After an edit, the mails are written again
-//! before the next one is opened.
+//! The user opens each mail in a mail program, and says when they are sent. After an edit, the
+//! mails are written again before the next one is opened.
 
 pub mod data;
 mod dialog;
@@ -123,7 +123,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
 }
 
 impl AskDialog {
-    /// Creates the dialog, and begins to write the files unless the user has to enter something first.
+    /// Creates the dialog, and begins to write the files unless the user has to enter something
+    /// first.
     fn open(
         cx: &mut PageContext<'_, PageState>,
         medium: RequestMedium,

@@ -68,7 +68,8 @@ pub struct CollectPage {
     pub former: Vec<CollectRow>,
     /// Id and title of the dimensions with questions in this review.
     pub dimensions: Vec<(NodeId, String)>,
-    /// A sentence on the questions that no one is asked. It is usually empty, because the lead gets them.
+    /// A sentence on the questions that no one is asked. It is usually empty, because the lead gets
+    /// them.
     pub unassigned: String,
     pub left_out: Vec<LeftOut>,
     pub waiting: Vec<WaitingItem>,
@@ -90,7 +91,8 @@ impl CollectContext<'_> {
         self.review.state == ReviewState::Open
     }
 
-    /// Returns whether people can still be asked. After the end of collecting, that is shown only to those who ask.
+    /// Returns whether people can still be asked. After the end of collecting, that is shown only
+    /// to those who ask.
     fn is_asking(&self) -> bool {
         self.is_collecting() || self.may(Permission::Ask(self.review.id))
     }
@@ -218,7 +220,8 @@ impl CollectPage {
     }
 }
 
-/// Returns the label of the button that reveals the answers. A review that was closed while secret has ended already.
+/// Returns the label of the button that reveals the answers. A review that was closed while secret
+/// has ended already.
 pub fn ending_label(review: &Review) -> &'static str {
     if review.state == ReviewState::Closed {
         tr!("collect-show-answers")

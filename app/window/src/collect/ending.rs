@@ -1,4 +1,5 @@
-//! Confirmations on Collect: the end of collecting, which reveals the answers, and accepting late answers.
+//! Confirmations on Collect: the end of collecting, which reveals the answers, and accepting late
+//! answers.
 
 use egui::Ui;
 use muster_core::{
@@ -99,7 +100,8 @@ fn draw_end_dialog(
     }
 }
 
-/// Says so if everyone is done. Returns warnings about those whom the cautions of the reveal don't know of.
+/// Says so if everyone is done. Returns warnings about those whom the cautions of the reveal don't
+/// know of.
 fn draw_participation(
     ui: &mut Ui,
     cx: &PageContext<'_, PageState>,

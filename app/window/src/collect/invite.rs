@@ -1,5 +1,5 @@
-//! Dialogs that invite people or devices, on any page: the question how to sync, the recovery code, and then each invitation as
-//! email, text or file.
+//! Dialogs that invite people or devices, on any page: the question how to sync, the recovery code,
+//! and then each invitation as email, text or file.
 
 pub mod data;
 pub(crate) mod way;
@@ -150,8 +150,8 @@ pub(super) fn invite_guest(cx: &mut PageContext<'_, PageState>, guest: MemberId)
     }
 }
 
-/// Shows invitations again. If a ticket has expired, is no longer known or names an earlier way of exchange, a new
-/// invitation repeats it. The earlier one stays valid.
+/// Shows invitations again. If a ticket has expired, is no longer known or names an earlier way of
+/// exchange, a new invitation repeats it. The earlier one stays valid.
 pub(crate) fn invite_again(cx: &mut PageContext<'_, PageState>, invitations: &[InviteId]) {
     let Some(synced) = cx.synced_workspace() else { return };
     let workspace = synced.workspace.as_ref();
@@ -223,7 +223,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, activity: SyncActivi
     }
 }
 
-/// Shows the recovery code before an invitation, while only this device has it. Returns whether invitations can be shown now.
+/// Shows the recovery code before an invitation, while only this device has it. Returns whether
+/// invitations can be shown now.
 fn hand_over_code(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
@@ -431,8 +432,8 @@ fn draw_ticket_buttons(
     }
 }
 
-/// Writes a mail for each listed invitation, and opens the one of `id`. Mails replace all earlier ones, and a mail
-/// program may not have read the previous mail yet.
+/// Writes a mail for each listed invitation, and opens the one of `id`. Mails replace all earlier
+/// ones, and a mail program may not have read the previous mail yet.
 fn write_mail(ctx: &Context, cx: &mut PageContext<'_, PageState>, id: InviteId) {
     let mut invites = Vec::new();
     if let Some(synced) = cx.synced_workspace() {

@@ -76,7 +76,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         return;
     };
     let workspace = synced.workspace.as_ref();
-    // The dialog closes if its action no longer applies, for example because another member has performed it.
+    // The dialog closes if its action no longer applies, for example because another member has
+    // performed it.
     let Some(mut texts) = MemberDialogTexts::new(workspace, open.action) else { return };
     open.takes_answers_out &= texts.answer_choice.is_some();
     let request = open.prepare(cx, workspace);
@@ -126,7 +127,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     }
 }
 
-/// Offers to withdraw a guest's answers instead of removing the guest. Returns whether the user chose that.
+/// Offers to withdraw a guest's answers instead of removing the guest. Returns whether the user
+/// chose that.
 fn offer_withdrawal(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
@@ -222,8 +224,8 @@ impl MemberDialog {
         }
     }
 
-    /// Syncs once with all reachable devices if the action is a removal. Returns a warning if that didn't succeed; there is
-    /// none if the only other device is being revoked.
+    /// Syncs once with all reachable devices if the action is a removal. Returns a warning if that
+    /// didn't succeed; there is none if the only other device is being revoked.
     fn sync_before_removal(&mut self, cx: &mut PageContext<'_, PageState>) -> Option<String> {
         let synced = cx.synced_workspace()?;
         let author = self.action.removed_author(synced)?;
@@ -294,7 +296,8 @@ impl MemberDialog {
         });
     }
 
-    /// Draws the link to `details` with the state of the sync. The line keeps its height, so that the buttons stay put.
+    /// Draws the link to `details` with the state of the sync. The line keeps its height, so that
+    /// the buttons stay put.
     fn draw_details(&mut self, ui: &mut Ui, details: &[String], sync_state: Option<&str>) {
         if details.is_empty() && matches!(self.exchange, Task::Idle) {
             return;

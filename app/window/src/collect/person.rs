@@ -152,7 +152,8 @@ fn draw_device(
     }
 }
 
-/// Draws the address that requests go to. It is stored with the requests of a review, so it needs an unfinished one.
+/// Draws the address that requests go to. It is stored with the requests of a review, so it needs
+/// an unfinished one.
 fn draw_address(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
@@ -186,7 +187,8 @@ fn draw_address(
     });
 }
 
-/// Draws the field, and keeps a changed text in `own_state`. Returns the text when the user saves it.
+/// Draws the field, and keeps a changed text in `own_state`. Returns the text when the user saves
+/// it.
 fn draw_address_field(
     ui: &mut Ui,
     own_state: &mut PersonState,

@@ -2,8 +2,8 @@
 
 use muster_core::text::i18n::tr;
 
-/// Keys a command can have. With Alt, a key also matches by its physical position, so that digits work on layouts
-/// such as AZERTY.
+/// Keys a command can have. With Alt, a key also matches by its physical position, so that digits
+/// work on layouts such as AZERTY.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[expect(missing_docs, reason = "keys are called what they print")]
 pub enum ShortcutKey {

@@ -1,6 +1,7 @@
 //! The commands that go to a page: their icons and keys, and the reasons why one is disabled.
 //!
-//! A [`Screen`] is the id of a page. It is defined in `muster_core`, because texts outside the window name pages too.
+//! A [`Screen`] is the id of a page. It is defined in `muster_core`, because texts outside the
+//! window name pages too.
 
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
 use muster_sync::node::state::NodeState;

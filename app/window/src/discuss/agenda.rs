@@ -206,7 +206,8 @@ fn has_unsaved_input(cx: &PageContext<'_, PageState>, place: &AgreePlace) -> boo
         || own_state.comments.get(place).is_some_and(|it| !it.trim().is_empty())
 }
 
-/// Draws a question, which may be the current one or have unrecorded input. Returns whether it was pressed.
+/// Draws a question, which may be the current one or have unrecorded input. Returns whether it was
+/// pressed.
 fn draw_row(ui: &mut Ui, row: &AgendaRow, current: ToggleState, unsaved: ToggleState) -> bool {
     let colors = theme::colors(ui);
     let (mut state, ink) = match row.state {

@@ -1,4 +1,5 @@
-//! Form for the agreed answer: a level, a reason and dissent. Also the details and comments of the question.
+//! Form for the agreed answer: a level, a reason and dissent. Also the details and comments of the
+//! question.
 
 use egui::{Key, Popup, PopupCloseBehavior, Ui};
 use muster_base::ids::NodeId;
@@ -39,7 +40,8 @@ pub(super) struct CurrentQuestion<'a> {
     pub(super) place: AgreePlace,
     /// Reason why nothing can be recorded, if so.
     pub(super) why_not: Option<String>,
-    /// The question that has to be rated next, because there is no result yet. It may have been left unrated.
+    /// The question that has to be rated next, because there is no result yet. It may have been
+    /// left unrated.
     pub(super) needed: Option<NodeId>,
 }
 
@@ -95,7 +97,8 @@ pub(super) fn handle_keys(
     cx: &mut PageContext<'_, PageState>,
     question: &CurrentQuestion<'_>,
 ) {
-    // A control with the focus takes Enter itself. In a field, Enter presses the button of that field.
+    // A control with the focus takes Enter itself. In a field, Enter presses the button of that
+    // field.
     let has_focus = ui.memory(|it| it.focused().is_some());
     let is_entered = keys::are_enabled(ui.ctx(), cx.state)
         && (ui.input_mut(|it| it.consume_key(egui::Modifiers::COMMAND, Key::Enter))
@@ -420,7 +423,8 @@ fn must_end_collecting(cx: &PageContext<'_, PageState>) -> bool {
     cx.review().is_some_and(|it| it.is_secret() && cx.why_not(Permission::Reveal(it.id)).is_none())
 }
 
-/// Returns whether people's concerns follow the last question. They don't in full screen, which a whole meeting sees.
+/// Returns whether people's concerns follow the last question. They don't in full screen, which a
+/// whole meeting sees.
 fn leads_to_concerns(cx: &PageContext<'_, PageState>) -> bool {
     !must_end_collecting(cx)
         && !cx.state.is_full_screen()
@@ -470,7 +474,8 @@ fn record(
     go_to_question(cx, question.agenda.next_undecided());
 }
 
-/// Draws a reason that was typed but not recorded before the review was closed. It can be copied or discarded.
+/// Draws a reason that was typed but not recorded before the review was closed. It can be copied or
+/// discarded.
 fn draw_unrecorded_reason(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, place: &AgreePlace) {
     let Some(form) = cx.page_state.page.forms.get_mut(place) else { return };
     if form.reason.is_empty() {

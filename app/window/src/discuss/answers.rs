@@ -28,7 +28,8 @@ fn badge(answer: &GridAnswer) -> PersonBadge<'_> {
     PersonBadge { name: &answer.who.name, seniority: answer.who.seniority }
 }
 
-/// Draws the levels with their people, within `height` if possible. Returns the one that was pressed.
+/// Draws the levels with their people, within `height` if possible. Returns the one that was
+/// pressed.
 pub(super) fn draw_levels(
     ui: &mut Ui,
     card: &AgreeCard,
@@ -129,7 +130,8 @@ fn draw_open_answers(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &Di
     });
 }
 
-/// Draws the tick that lets the report quote a text. `quote` is that text, and whether it is quoted.
+/// Draws the tick that lets the report quote a text. `quote` is that text, and whether it is
+/// quoted.
 fn draw_quote_tick(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
@@ -181,7 +183,8 @@ pub(super) fn draw_recorded_agreements(ui: &mut Ui, card: &AgreeCard) {
     }
 }
 
-/// Draws the agreed answer at `index`. If `count` is above 1, the answers conflict, and only the first one is scored.
+/// Draws the agreed answer at `index`. If `count` is above 1, the answers conflict, and only the
+/// first one is scored.
 fn draw_recorded_agreement(ui: &mut Ui, recorded: &RecordedAgreement, index: usize, count: usize) {
     let colors = theme::colors(ui);
     let (pair, mark) = match count {

@@ -1,4 +1,5 @@
-//! The dialog for a check, and the tab “Checks” with the recorded ones and the questions that deserve one.
+//! The dialog for a check, and the tab “Checks” with the recorded ones and the questions that
+//! deserve one.
 
 use std::{collections::BTreeMap, sync::Arc};
 

@@ -1,6 +1,8 @@
-//! Conflicts: items that were edited concurrently on two devices. All values are kept until the user chooses one.
+//! Conflicts: items that were edited concurrently on two devices. All values are kept until the
+//! user chooses one.
 //!
-//! An *item* here is one person's answer, an agreed answer, or any other value that facilitators share.
+//! An *item* here is one person's answer, an agreed answer, or any other value that facilitators
+//! share.
 
 pub mod data;
 
@@ -92,7 +94,8 @@ fn draw_case(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, case: &ConflictCa
     });
 }
 
-/// Draws the value of `case` at `index`, with the button that keeps it. Returns whether that was pressed.
+/// Draws the value of `case` at `index`, with the button that keeps it. Returns whether that was
+/// pressed.
 fn draw_value(ui: &mut Ui, case: &ConflictCase, index: usize, why_not: Option<&str>) -> bool {
     let Some(it) = case.values.get(index) else { return false };
     // The first value counts until one is chosen.

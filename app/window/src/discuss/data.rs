@@ -89,7 +89,8 @@ pub struct AgendaRow {
     pub id: NodeId,
     /// Its short title.
     pub title: String,
-    /// Lowest and highest level that were chosen; empty if they are the same, or known by their names.
+    /// Lowest and highest level that were chosen; empty if they are the same, or known by their
+    /// names.
     pub range: String,
     pub stake: Option<Stake>,
     /// The same in words.
@@ -120,8 +121,8 @@ impl Agenda {
         agenda.into_iter().map(|(id, _)| id.clone()).collect()
     }
 
-    /// Lists the questions in `order`; those that are not in it come last. The current one is `requested` if that has
-    /// answers, and else the first undecided one.
+    /// Lists the questions in `order`; those that are not in it come last. The current one is
+    /// `requested` if that has answers, and else the first undecided one.
     pub fn new(
         workspace: &Workspace,
         review: &Review,
@@ -201,7 +202,8 @@ fn answers_to<'a>(review: &'a Review, question: &NodeId) -> Option<&'a Disagreem
     review.disagreements.iter().find(|it| it.question == *question)
 }
 
-/// Names the lowest and the highest level that were chosen, if they differ and are known by their numbers.
+/// Names the lowest and the highest level that were chosen, if they differ and are known by their
+/// numbers.
 fn describe_range(review: &Review, framework: &Framework, question: &Node) -> Option<String> {
     if labels::has_named_levels(framework, question) {
         return None;

@@ -1,6 +1,7 @@
 //! The grid on Discuss, which compares the answers to all questions.
 //!
-//! The *map* is the table of the grid: a row for each question, and a cell for each person's answer.
+//! The *map* is the table of the grid: a row for each question, and a cell for each person's
+//! answer.
 
 mod answer;
 pub mod data;
@@ -290,7 +291,8 @@ fn visible_columns(ui: &Ui, all: usize) -> (usize, usize) {
     (hidden_left, until - hidden_left)
 }
 
-/// Draws the text of a question, with its check, the agreed answer or a note that its answers decide a tier.
+/// Draws the text of a question, with its check, the agreed answer or a note that its answers
+/// decide a tier.
 fn draw_title(ui: &mut Ui, row: &GridRow, width: f32) {
     let colors = theme::colors(ui);
     ui.set_width(width);
@@ -357,7 +359,8 @@ fn draw_detail(
     });
 }
 
-/// Longest list of answers that is drawn completely. Of a longer list, only the visible part is drawn.
+/// Longest list of answers that is drawn completely. Of a longer list, only the visible part is
+/// drawn.
 const MAX_FULLY_DRAWN: usize = 16;
 
 /// Draws each answer to the question of `card`.

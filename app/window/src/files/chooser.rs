@@ -1,8 +1,8 @@
-//! Asks the user for the path of a file or folder: with the file dialog of the desktop, or with a text field in the
-//! window if the desktop has no file dialog.
+//! Asks the user for the path of a file or folder: with the file dialog of the desktop, or with a
+//! text field in the window if the desktop has no file dialog.
 //!
-//! The state is kept in egui's temporary data, where both the window and the waiting thread can reach it. Each value
-//! is found by its type, so all of them use the id `Id::NULL`.
+//! The state is kept in egui's temporary data, where both the window and the waiting thread can
+//! reach it. Each value is found by its type, so all of them use the id `Id::NULL`.
 
 use std::{
     path::{Path, PathBuf},
@@ -60,7 +60,8 @@ struct SaveInto(PathBuf);
 #[derive(Debug, Clone, Copy)]
 struct NoDesktop;
 
-/// Saves every file into `folder` under its suggested name, without asking: for automated use of the window.
+/// Saves every file into `folder` under its suggested name, without asking: for automated use of
+/// the window.
 pub fn save_into(ctx: &Context, folder: &Path) {
     ctx.data_mut(|it| it.insert_temp(Id::NULL, SaveInto(folder.to_owned())));
 }
@@ -79,7 +80,8 @@ pub fn set_dialog_owner(window: &eframe::CreationContext<'_>) {
 /// An open dialog of the desktop.
 type DesktopDialog = Pin<Box<dyn Future<Output = Option<rfd::FileHandle>> + Send>>;
 
-/// Asks for a path. The returned function blocks until the user has answered, so call it on a background thread.
+/// Asks for a path. The returned function blocks until the user has answered, so call it on a
+/// background thread.
 pub(super) fn choose_path(
     ctx: &Context,
     title: &str,
@@ -91,8 +93,8 @@ pub(super) fn choose_path(
         let path = folder.join(name);
         return Box::new(move || Some(path));
     }
-    // Some systems require that the dialog is created on the thread of the window. On Linux it opens only when it is
-    // awaited.
+    // Some systems require that the dialog is created on the thread of the window. On Linux it
+    // opens only when it is awaited.
     let mut dialog = desktop_dialog(ctx, title);
     let chosen: DesktopDialog = match &kind {
         PathKind::File | PathKind::Files => Box::pin(dialog.pick_file()),
@@ -201,7 +203,8 @@ fn ask_in_dialog(ctx: &Context, title: String, kind: PathKind) -> Option<PathBuf
     }
 }
 
-/// Returns the absolute path that was typed or pasted after the `suggested` one; else all that was typed.
+/// Returns the absolute path that was typed or pasted after the `suggested` one; else all that was
+/// typed.
 fn without_suggestion<'a>(suggested: &str, typed: &'a str) -> &'a str {
     let Some(added) = typed.strip_prefix(suggested) else { return typed };
     let unquoted = added.trim_start_matches([' ', '"', '\'']);
@@ -237,7 +240,8 @@ fn usual_folder() -> PathBuf {
     if downloads.is_dir() { downloads } else { home.to_owned() }
 }
 
-/// Parses a typed path. `~` stands for the home folder, quotes are removed, and a relative path starts from `folder`.
+/// Parses a typed path. `~` stands for the home folder, quotes are removed, and a relative path
+/// starts from `folder`.
 fn parse_path(folder: &Path, typed: &str) -> PathBuf {
     let typed = typed.trim();
     let quoted = |quote| typed.strip_prefix(quote)?.strip_suffix(quote);
@@ -292,7 +296,8 @@ pub fn draw_path_dialog(ui: &mut Ui) {
             PathKind::Folder => tr!("files-folder"),
         };
         let typed = field::field(ui, label, "", &mut prompt.typed);
-        // Enter makes the field lose the focus. This has to be checked before the field requests the focus again.
+        // Enter makes the field lose the focus. This has to be checked before the field requests
+        // the focus again.
         let is_entered = typed.lost_focus() && ui.input(|it| it.key_pressed(Key::Enter));
         if ui.memory(|it| it.focused().is_none()) {
             typed.request_focus();

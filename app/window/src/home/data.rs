@@ -33,7 +33,8 @@ impl Agenda {
         Self { dates, closed }
     }
 
-    /// Counts the rows of Home that are overdue, as Plan does. If there are none, counts those that are due.
+    /// Counts the rows of Home that are overdue, as Plan does. If there are none, counts those that
+    /// are due.
     pub fn describe_due(&self) -> Option<String> {
         let overdue = self.dates.iter().filter(|it| it.days < 0).count();
         if overdue > 0 {
@@ -44,7 +45,8 @@ impl Agenda {
     }
 }
 
-/// Returns whether the steps and dates of `workspace` count. The example's do only while it is shown, or alone on this device.
+/// Returns whether the steps and dates of `workspace` count. The example's do only while it is
+/// shown, or alone on this device.
 pub(super) fn needs_attention<D>(cx: &PageContext<'_, D>, workspace: &Workspace) -> bool {
     !example::is_example(workspace)
         || cx.node_state.workspaces.len() == 1

@@ -80,8 +80,8 @@ impl AnswerTableState {
     }
 }
 
-/// Returns a function that reads a file in the background, and says whether it is from another tool. The framework
-/// `chosen` is tried first.
+/// Returns a function that reads a file in the background, and says whether it is from another
+/// tool. The framework `chosen` is tried first.
 fn table_reader(
     cx: &mut PageContext<'_, PageState>,
     purpose: Option<TableUse>,
@@ -117,7 +117,8 @@ fn with_page(path: &Path, table: TableImport) -> (PathBuf, Option<MappingPage>) 
     (path.to_owned(), Some(MappingPage::new(table)))
 }
 
-/// Lets the user choose the file of an earlier review, and shows it. The framework `chosen` is tried first.
+/// Lets the user choose the file of an earlier review, and shows it. The framework `chosen` is
+/// tried first.
 pub fn choose_file(
     ctx: &Context,
     cx: &mut PageContext<'_, PageState>,
@@ -142,7 +143,8 @@ pub fn read_questions(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: 
         Task::spawn(ctx.clone(), move || Some(read(&path).map(|table| with_page(&path, table))));
 }
 
-/// Shows a dropped table; on Plan, its actions. Muster's own sheet of answers is passed on as a reply.
+/// Shows a dropped table; on Plan, its actions. Muster's own sheet of answers is passed on as a
+/// reply.
 pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     let read =
         table_reader(cx, (cx.state.screen == Screen::Plan).then_some(TableUse::Actions), None);

@@ -1,7 +1,8 @@
-//! The page of replies: the senders, and one reply's text beside the answers that were read from it.
+//! The page of replies: the senders, and one reply's text beside the answers that were read from
+//! it.
 //!
-//! One button records all of them, except those that leave last time's answers open: the user reads each of these, and
-//! says what it means. The page takes the place of Collect.
+//! One button records all of them, except those that leave last time's answers open: the user reads
+//! each of these, and says what it means. The page takes the place of Collect.
 
 mod answer_row;
 mod reply;
@@ -59,7 +60,8 @@ pub struct RepliesState {
     selected: usize,
     /// The reply that was opened last, until the preview says where it is.
     opened: Option<ReceivedResponse>,
-    /// Number of times that replies were opened or recorded. It keys the scroll position, so that the page starts at its top.
+    /// Number of times that replies were opened or recorded. It keys the scroll position, so that
+    /// the page starts at its top.
     times_opened: usize,
     shows_all_questions: bool,
     shows_whole_text: bool,
@@ -167,7 +169,8 @@ pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     }
 }
 
-/// Compares the replies with the current snapshot. While they are being recorded, the comparison stays as it was.
+/// Compares the replies with the current snapshot. While they are being recorded, the comparison
+/// stays as it was.
 fn current_preview(cx: &mut PageContext<'_, PageState>) -> Option<Arc<RecordReplies>> {
     let workspace: &Arc<Workspace> = &cx.synced_workspace()?.workspace;
     let state = &mut cx.page_state.replies;

@@ -1,7 +1,8 @@
 //! Notes about the submitted answers of a review, and about own changes that no longer count.
 //!
-//! After the reveal, every device checks whether all submitted answers were revealed unchanged. A failed check
-//! is an *alarm* on the lane. The user's changes are *lost* if they expired, such as after a change of role.
+//! After the reveal, every device checks whether all submitted answers were revealed unchanged. A
+//! failed check is an *alarm* on the lane. The user's changes are *lost* if they expired, such as
+//! after a change of role.
 
 use egui::Ui;
 use muster_base::ids::{NodeId, ReviewId};
@@ -105,7 +106,8 @@ fn own_note(review: &Review, lane: &LaneView) -> Option<String> {
     }
 }
 
-/// Returns a note about answers that were changed too late to count. `other` is the author if it isn't the user.
+/// Returns a note about answers that were changed too late to count. `other` is the author if it
+/// isn't the user.
 fn late_note(lane: &LaneView, other: Option<&String>) -> Option<String> {
     match (lane.late.len(), other) {
         (0, _) => None,
@@ -114,7 +116,8 @@ fn late_note(lane: &LaneView, other: Option<&String>) -> Option<String> {
     }
 }
 
-/// Returns the user's changes that no longer count, each with a question to answer again if that is still possible.
+/// Returns the user's changes that no longer count, each with a question to answer again if that is
+/// still possible.
 pub fn lost_changes(workspace: &Workspace) -> Vec<LostChanges> {
     let describe = |expired: &muster_model::snapshot::ExpiredChanges| {
         let review = expired.review.and_then(|id| workspace.reviews.get(&id));
@@ -192,7 +195,8 @@ pub fn draw_lost_changes<D>(
     }
 }
 
-/// Draws the lost changes and the whole check of the review shown, for a member who doesn't see Collect.
+/// Draws the lost changes and the whole check of the review shown, for a member who doesn't see
+/// Collect.
 pub fn draw_own<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
     let check = AnswerCheck::new(workspace, review);

@@ -13,8 +13,8 @@ use crate::{
     widgets::{Button, field, text},
 };
 
-/// Draws the field for a due date. A line below it shows the day that was understood, an error, or examples. The line is always
-/// drawn, so that the layout doesn't shift.
+/// Draws the field for a due date. A line below it shows the day that was understood, an error, or
+/// examples. The line is always drawn, so that the layout doesn't shift.
 pub fn draw_field(ui: &mut Ui, label: &str, typed: &mut String, today: Date) -> Response {
     let (year, ..) = today.parts();
     let examples = tr!("labels-day-examples", year = year.saturating_add(1).to_string());

@@ -23,7 +23,8 @@ use crate::{
 #[derive(Debug, Default)]
 pub struct EarlyReadingState {
     accepted: BTreeSet<ReviewId>,
-    /// The last state of the node, and the same with those reviews. It keeps the pages' caches valid between frames.
+    /// The last state of the node, and the same with those reviews. It keeps the pages' caches
+    /// valid between frames.
     last: Option<(Arc<NodeState>, Arc<NodeState>)>,
 }
 
@@ -45,8 +46,8 @@ impl EarlyReadingState {
     }
 }
 
-/// Draws the confirmation instead of `screen`, if that page shows answers that the user hasn't decided to read. Returns
-/// whether it did.
+/// Draws the confirmation instead of `screen`, if that page shows answers that the user hasn't
+/// decided to read. Returns whether it did.
 pub(crate) fn draw_confirmation<D>(
     screen: Screen,
     ui: &mut Ui,

@@ -29,11 +29,13 @@ pub struct EvidenceState {
     saving: Task<PathBuf, String>,
     /// An attached file that the node reads.
     reading: Task<OpenedFile>,
-    /// Whether the file requested from the node is opened after it arrives; otherwise a copy is saved.
+    /// Whether the file requested from the node is opened after it arrives; otherwise a copy is
+    /// saved.
     opens_file: bool,
     /// A temporary copy that is being written: its folder and path.
     opening: Task<(TempDir, PathBuf), String>,
-    /// Folders with copies that other programs have open. They are deleted when the window is closed.
+    /// Folders with copies that other programs have open. They are deleted when the window is
+    /// closed.
     open_copies: Vec<TempDir>,
 }
 

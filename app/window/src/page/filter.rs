@@ -44,8 +44,8 @@ impl FilterState {
     }
 }
 
-/// Opens the first question that the filter has found. Without one, the filter keeps the focus, so that further keys
-/// don't answer a question that isn't listed.
+/// Opens the first question that the filter has found. Without one, the filter keeps the focus, so
+/// that further keys don't answer a question that isn't listed.
 pub fn open_first_match<D>(ui: &Ui, cx: &mut PageContext<'_, D>, first: Option<&NodeId>) {
     match first {
         Some(question) => cx.push_effect(Effect::ShowQuestion(Some(question.clone()))),
@@ -77,7 +77,8 @@ impl FilterWords {
         self.0.iter().all(|word| texts.iter().any(|it| it.contains(word)))
     }
 
-    /// Returns whether each word is in `title` or in the details of the question, such as its guidance and levels.
+    /// Returns whether each word is in `title` or in the details of the question, such as its
+    /// guidance and levels.
     pub fn are_in_question(
         &self,
         framework: Option<&Framework>,

@@ -1,4 +1,5 @@
-//! Single-key shortcuts of a page. They work only if no text field has the focus and no dialog, list or menu is open.
+//! Single-key shortcuts of a page. They work only if no text field has the focus and no dialog,
+//! list or menu is open.
 
 use egui::{Context, Event, InputState, Key, Modifiers};
 
@@ -7,13 +8,14 @@ use crate::{
     widgets::dialog,
 };
 
-/// Returns whether single keys are shortcuts now: no text field has the focus, and nothing is open above the page.
+/// Returns whether single keys are shortcuts now: no text field has the focus, and nothing is open
+/// above the page.
 pub fn are_enabled(ctx: &Context, state: &WindowState) -> bool {
     !ctx.text_edit_focused() && state.overlay == Overlay::None && !dialog::is_any_open(ctx)
 }
 
-/// Returns the digit of a key. The physical key takes precedence, because layouts such as AZERTY print other
-/// characters on the digit keys.
+/// Returns the digit of a key. The physical key takes precedence, because layouts such as AZERTY
+/// print other characters on the digit keys.
 pub fn digit_of_key(key: Key, physical: Option<Key>) -> Option<usize> {
     let digits = [
         Key::Num0,
@@ -57,7 +59,8 @@ pub fn pressed_digit(ctx: &Context, state: &WindowState) -> Option<usize> {
     pressed
 }
 
-/// Removes the text that a handled key prints: it must not appear in the field that the key focuses.
+/// Removes the text that a handled key prints: it must not appear in the field that the key
+/// focuses.
 pub fn drop_printed_text(input: &mut InputState) {
     input.events.retain(|event| !matches!(event, Event::Text(_)));
 }

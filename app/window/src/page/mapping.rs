@@ -1,4 +1,5 @@
-//! The page that shows a table and lets the user say what it holds: answers, an earlier review, questions or actions.
+//! The page that shows a table and lets the user say what it holds: answers, an earlier review,
+//! questions or actions.
 
 use std::{mem, sync::Arc};
 
@@ -108,7 +109,8 @@ impl MappingPage {
         &self.shown.mapper
     }
 
-    /// Applies a change that isn't the user's, such as a newer snapshot. It does nothing while the table is being read.
+    /// Applies a change that isn't the user's, such as a newer snapshot. It does nothing while the
+    /// table is being read.
     pub fn refresh(
         &mut self,
         ctx: &Context,
@@ -415,7 +417,8 @@ fn draw_offers<'a>(ui: &mut Ui, doubt: &'a MappingDoubt) -> Option<&'a TableChoi
     chosen
 }
 
-/// Draws the `first` items, and a link that shows more. There may be thousands, so it never shows all at once.
+/// Draws the `first` items, and a link that shows more. There may be thousands, so it never shows
+/// all at once.
 fn draw_some<'a, T>(
     ui: &mut Ui,
     name: &str,

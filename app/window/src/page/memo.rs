@@ -82,7 +82,8 @@ impl<K: PartialEq, V: Send + 'static> BackgroundMemo<K, V> {
         }
     }
 
-    /// Returns the model that was computed last, with its key. That may be an earlier key than the current one.
+    /// Returns the model that was computed last, with its key. That may be an earlier key than the
+    /// current one.
     pub fn latest(&self) -> Option<(&K, &Arc<V>)> {
         self.latest.as_ref().and_then(|(key, model)| Some((key, model.as_ref()?)))
     }

@@ -1,4 +1,5 @@
-//! The menus of the workspace and of the review. Each lists the ones to switch to, and then a few commands.
+//! The menus of the workspace and of the review. Each lists the ones to switch to, and then a few
+//! commands.
 
 use std::cmp::Reverse;
 

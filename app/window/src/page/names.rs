@@ -1,5 +1,5 @@
-//! Names of the organisation and the user. The first start gives both a placeholder, and a dialog asks for the real
-//! ones when another person is about to read them.
+//! Names of the organisation and the user. The first start gives both a placeholder, and a dialog
+//! asks for the real ones when another person is about to read them.
 
 use egui::Ui;
 use muster_base::names::is_same_name;
@@ -60,7 +60,8 @@ fn lacks_own_name(workspace: &Workspace) -> bool {
     workspace.own_member().is_some_and(|it| is_placeholder(&it.name, || tr!("welcome-me-default")))
 }
 
-/// Draws a field for each name that is still a placeholder. Returns the reason why the dialog can't go on yet.
+/// Draws a field for each name that is still a placeholder. Returns the reason why the dialog can't
+/// go on yet.
 pub fn draw_fields<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) -> Option<&'static str> {
     let workspace = cx.workspace()?;
     let state = &mut cx.shared.names;
@@ -92,8 +93,8 @@ pub fn save<D>(cx: &mut PageContext<'_, D>) {
     drop(save_with_task(cx));
 }
 
-/// Returns the changes for the names that were typed, and remembers the user's own. The caller writes them together with
-/// its other edits.
+/// Returns the changes for the names that were typed, and remembers the user's own. The caller
+/// writes them together with its other edits.
 pub fn confirm<D>(cx: &mut PageContext<'_, D>) -> Vec<Rename> {
     let Some(workspace) = cx.workspace() else { return Vec::new() };
     let organisation = cx.shared.names.organisation.trim();
@@ -109,7 +110,8 @@ pub fn confirm<D>(cx: &mut PageContext<'_, D>) -> Vec<Rename> {
     names
 }
 
-/// Saves the names like [`save`], for a caller that has to wait for them. The task is idle if there are none to save.
+/// Saves the names like [`save`], for a caller that has to wait for them. The task is idle if there
+/// are none to save.
 pub fn save_with_task<D>(cx: &mut PageContext<'_, D>) -> Task<Committed> {
     let names = confirm(cx);
     if names.is_empty() {

@@ -1,4 +1,5 @@
-//! The blue button of a review's pages. [`NextStep`] decides what it is, and the shell carries it out.
+//! The blue button of a review's pages. [`NextStep`] decides what it is, and the shell carries it
+//! out.
 
 use std::sync::Arc;
 
@@ -28,7 +29,8 @@ pub fn find<D>(cx: &mut PageContext<'_, D>) -> Arc<NextStep> {
     cx.shared.step.get_or_compute(synced, key, || NextStep::find(situation, review))
 }
 
-/// Returns the number of the present quarter of an hour. A day begins at a full one in every time zone.
+/// Returns the number of the present quarter of an hour. A day begins at a full one in every time
+/// zone.
 pub fn quarter_hour<D>(cx: &PageContext<'_, D>) -> u64 {
     cx.now.0 / (15 * 60_000)
 }

@@ -1,5 +1,5 @@
-//! Frameworks and crosswalks on this device: the shipped ones, and the *library* of imported ones, which is read from
-//! the disk.
+//! Frameworks and crosswalks on this device: the shipped ones, and the *library* of imported ones,
+//! which is read from the disk.
 //!
 //! A *crosswalk* lists the related questions of two frameworks.
 
@@ -29,8 +29,8 @@ pub struct FrameworkPacks {
 }
 
 impl FrameworkPacks {
-    /// Reads the imported frameworks from `folders` if that hasn't happened yet, and switches all frameworks to the
-    /// language of the window. To be called in each frame.
+    /// Reads the imported frameworks from `folders` if that hasn't happened yet, and switches all
+    /// frameworks to the language of the window. To be called in each frame.
     pub fn update(&mut self, ctx: &egui::Context, folders: Vec<PathBuf>) {
         if self.folders != folders {
             // Each workspace has its own imported frameworks.

@@ -35,7 +35,8 @@ pub struct QuestionScroll {
 }
 
 impl QuestionScroll {
-    /// Draws the visible rows. Scrolls to the current question if it has changed or has another position.
+    /// Draws the visible rows. Scrolls to the current question if it has changed or has another
+    /// position.
     pub fn show(
         &mut self,
         ui: &mut Ui,

@@ -153,7 +153,8 @@ pub struct CodeDialog {
 }
 
 impl CodeDialog {
-    /// Draws the dialog. The result says whether the user has the code. `new_folder` is about to become a backup.
+    /// Draws the dialog. The result says whether the user has the code. `new_folder` is about to
+    /// become a backup.
     pub fn ui<D>(
         &mut self,
         ui: &mut Ui,

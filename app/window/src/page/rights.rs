@@ -14,7 +14,8 @@ use muster_model::{
 use super::{PageContext, remedies};
 use crate::{command::Effect, route::Remedy, theme::icon::Icon, widgets::layout};
 
-/// Draws a page without a review: `sentence`, and the button that starts one or the reason why the user can't.
+/// Draws a page without a review: `sentence`, and the button that starts one or the reason why the
+/// user can't.
 pub fn draw_no_review<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, icon: Icon, sentence: &str) {
     if let Some(reason) = cx.workspace().and_then(why_no_new_review) {
         layout::empty(ui, icon, &format!("{sentence} {reason}."), None);

@@ -7,7 +7,8 @@ use muster_model::rights::Permission;
 use super::{PageContext, ShownReview};
 use crate::{route::Route, widgets::picker};
 
-/// Draws the menu entry that writes the email with the result and the plan, if there is anyone to tell.
+/// Draws the menu entry that writes the email with the result and the plan, if there is anyone to
+/// tell.
 pub fn draw_menu_entry<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
     let Some(ShownReview { workspace, review, .. }) = cx.shown() else { return };
     if cx.why_not(Permission::ImportReplies).is_none()

@@ -88,8 +88,8 @@ impl<'a, D> PageContext<'a, D> {
             .map_err(|err| case_advice(err).headline)
     }
 
-    /// Carries out a use case whose doubts the page has shown. A refusal and the outcome are shown as messages. So is
-    /// a failure, unless the page keeps the task.
+    /// Carries out a use case whose doubts the page has shown. A refusal and the outcome are shown
+    /// as messages. So is a failure, unless the page keeps the task.
     pub fn run<C: UseCase>(&mut self, case: C) -> Task<Outcome<C::Facts>> {
         self.start(case, OutcomeDisplay::Message)
     }

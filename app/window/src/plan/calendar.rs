@@ -20,7 +20,8 @@ use crate::{
 };
 
 const DAY_WIDTH: f32 = 32.0;
-/// Number of rows for days. It is the same in every month, so that the arrows stay under the pointer.
+/// Number of rows for days. It is the same in every month, so that the arrows stay under the
+/// pointer.
 const WEEKS: i64 = 6;
 
 /// State of the calendar of one cell.
@@ -28,12 +29,14 @@ const WEEKS: i64 = 6;
 pub(super) struct Calendar {
     /// Number of months that the user has turned from the typed one.
     turned: i64,
-    /// Whether the keys have chosen the day. Left and Right then change it, instead of moving the cursor.
+    /// Whether the keys have chosen the day. Left and Right then change it, instead of moving the
+    /// cursor.
     is_stepping: bool,
 }
 
 impl Calendar {
-    /// Replaces `typed` by a later or earlier day if a key for that was pressed. Returns whether it did.
+    /// Replaces `typed` by a later or earlier day if a key for that was pressed. Returns whether it
+    /// did.
     pub(super) fn step(&mut self, ui: &Ui, typed: &mut String, today: Date) -> bool {
         let is_pressed = |key| ui.input_mut(|it| it.consume_key(Modifiers::NONE, key));
         let from = parse_due_day(typed, today).unwrap_or(today);

@@ -1,5 +1,5 @@
-//! Editing in the row. Enter or leaving a cell saves it, and Escape cancels. Input that can't be saved stays, with the
-//! reason below its row.
+//! Editing in the row. Enter or leaving a cell saves it, and Escape cancels. Input that can't be
+//! saved stays, with the reason below its row.
 
 use std::collections::BTreeMap;
 
@@ -79,7 +79,8 @@ pub(super) enum FindingText {
 #[derive(Debug, Default)]
 pub(super) struct CellEdit {
     typed: String,
-    /// The text that means no change. It is never saved, so that it can't take back another member's change.
+    /// The text that means no change. It is never saved, so that it can't take back another
+    /// member's change.
     original: String,
     was_drawn: bool,
     /// Reason why `typed` wasn't saved.
@@ -417,7 +418,8 @@ impl<'a> Rows<'a, '_> {
         }
     }
 
-    /// Draws the editor of a cell, and saves it when it is left. Returns `false` if the cell isn't being edited.
+    /// Draws the editor of a cell, and saves it when it is left. Returns `false` if the cell isn't
+    /// being edited.
     fn draw_editor(&mut self, ui: &mut Ui, key: &Cell, name: &str) -> bool {
         let Some(mut edit) = self.edits().remove(key) else { return false };
         let has_appeared = !std::mem::replace(&mut edit.was_drawn, true);

@@ -1,4 +1,5 @@
-//! The questions before a finding changes its state: the outcome of the retest, or the reason for accepting the risk.
+//! The questions before a finding changes its state: the outcome of the retest, or the reason for
+//! accepting the risk.
 
 use egui::Ui;
 use muster_base::{

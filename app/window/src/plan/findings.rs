@@ -1,4 +1,5 @@
-//! The table of findings. A finding with one action is one row with one tick; further actions are indented rows.
+//! The table of findings. A finding with one action is one row with one tick; further actions are
+//! indented rows.
 
 use egui::{TextStyle, Ui};
 use muster_base::ids::{Name, ReviewId};
@@ -36,7 +37,8 @@ const SEVERITY_WIDTH: f32 = 76.0;
 /// Distance of a finding's title from the edge of its row.
 pub(super) const INDENT: f32 = theme::ROW + SEVERITY_WIDTH;
 
-/// The places that the findings had when the user first changed one. They keep these until the page is left.
+/// The places that the findings had when the user first changed one. They keep these until the page
+/// is left.
 #[derive(Debug)]
 pub(super) struct HeldRows {
     pub page: (Screen, ReviewId),
@@ -287,7 +289,8 @@ impl<'a> Rows<'a, '_> {
         );
     }
 
-    /// Draws the tick of a finding. For the owner of its `only` action, it is the tick of that action.
+    /// Draws the tick of a finding. For the owner of its `only` action, it is the tick of that
+    /// action.
     fn draw_finding_tick(&mut self, ui: &mut Ui, row: &PlanFinding, only: Option<&PlanAction>) {
         let finding = &row.finding;
         if finding.state == FindingState::Accepted {

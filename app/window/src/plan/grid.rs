@@ -1,4 +1,5 @@
-//! Frame, rows and columns of the two tables on Plan. In a narrow window a title has a line of its own.
+//! Frame, rows and columns of the two tables on Plan. In a narrow window a title has a line of its
+//! own.
 
 use egui::{Align, AsIdSalt, Color32, Frame, Layout, Margin, RichText, Role, Stroke, Ui, Vec2};
 

@@ -1,4 +1,5 @@
-//! Parts of Plan behind “More”: the targets on their chart, and the settings that decide which questions are asked.
+//! Parts of Plan behind “More”: the targets on their chart, and the settings that decide which
+//! questions are asked.
 
 pub mod data;
 

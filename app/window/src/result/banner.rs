@@ -1,4 +1,5 @@
-//! The top of Result: tier and score, the tiers as steps, the summary, and the reasons that fold out below it.
+//! The top of Result: tier and score, the tiers as steps, the summary, and the reasons that fold
+//! out below it.
 
 use egui::{
     Align, Align2, Color32, CornerRadius, CursorIcon, FontId, Frame, Label, Margin, Painter, Rect,
@@ -34,7 +35,8 @@ pub(super) fn ui(
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
-    // An editor first appears in the frame after the click, which would otherwise take its focus away.
+    // An editor first appears in the frame after the click, which would otherwise take its focus
+    // away.
     let is_edited = cx.page_state.page.editors.is_open(shown.review.id);
     let width = ui.available_width();
     let corner = theme::CORNER_CARD;

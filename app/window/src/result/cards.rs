@@ -1,4 +1,5 @@
-//! The cards of Result with the dimensions, the essentials and the changes. A click on one of them unfolds its questions.
+//! The cards of Result with the dimensions, the essentials and the changes. A click on one of them
+//! unfolds its questions.
 
 use egui::{Frame, Margin, Rect, Stroke, Ui};
 use muster_core::{

@@ -1,7 +1,7 @@
 //! Dialog of Result that lists the answers by the categories of another framework.
 //!
-//! Such a list is a *reading* of the review. It is based on crosswalks, which state which questions of two frameworks are
-//! related. A category is *touched* if at least one answer is related to it.
+//! Such a list is a *reading* of the review. It is based on crosswalks, which state which questions
+//! of two frameworks are related. A category is *touched* if at least one answer is related to it.
 
 use std::sync::Arc;
 

@@ -1,9 +1,11 @@
-//! The editors for the summary and for the paragraph on a dimension. Each takes the place of its text on Result.
+//! The editors for the summary and for the paragraph on a dimension. Each takes the place of its
+//! text on Result.
 //!
-//! One saves when the user leaves its fields, the page or the window, so colleagues never get half a sentence.
+//! One saves when the user leaves its fields, the page or the window, so colleagues never get half
+//! a sentence.
 //!
-//! **Invariant:** typed text stays until it is on disk, also while another page, review or workspace is shown, and
-//! between sessions. A text that others save meanwhile is shown beside it.
+//! **Invariant:** typed text stays until it is on disk, also while another page, review or
+//! workspace is shown, and between sessions. A text that others save meanwhile is shown beside it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -38,9 +40,11 @@ pub struct Editors {
     open: BTreeMap<EditorKey, Editor>,
     /// The texts that are being written to disk.
     saving: BTreeMap<EditorKey, (Fields, Task<Committed>)>,
-    /// The editors whose text couldn't be written. The next attempt waits until the user has been in a field again.
+    /// The editors whose text couldn't be written. The next attempt waits until the user has been
+    /// in a field again.
     failed: BTreeSet<EditorKey>,
-    /// The editors that were drawn since the page was opened. Only text that the user has seen in this session is saved.
+    /// The editors that were drawn since the page was opened. Only text that the user has seen in
+    /// this session is saved.
     shown: BTreeSet<EditorKey>,
     /// The editors that close once their text is on disk.
     closing: BTreeSet<EditorKey>,
@@ -53,7 +57,8 @@ pub struct Editor {
     #[serde(default)]
     dimension: Option<NodeId>,
     typed: Fields,
-    /// The fields without the user's input. Only changed ones are saved, so the others keep Muster's wording.
+    /// The fields without the user's input. Only changed ones are saved, so the others keep
+    /// Muster's wording.
     initial: Fields,
 }
 
@@ -174,7 +179,8 @@ pub fn save_and_leave(cx: &mut PageContext<'_, PageState>) {
     }
 }
 
-/// Saves and closes the paragraphs of all dimensions but the `unfolded` one. They aren't drawn, so nothing else would.
+/// Saves and closes the paragraphs of all dimensions but the `unfolded` one. They aren't drawn, so
+/// nothing else would.
 pub(super) fn leave_folded_paragraphs(
     cx: &mut PageContext<'_, PageState>,
     unfolded: Option<&NodeId>,
@@ -212,7 +218,8 @@ fn save(cx: &mut PageContext<'_, PageState>, key: &EditorKey) {
     }
 }
 
-/// Notes the texts that are on disk, reports those that couldn't be written, and closes the editors that were left.
+/// Notes the texts that are on disk, reports those that couldn't be written, and closes the editors
+/// that were left.
 pub fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
     for (key, (sent, mut task)) in std::mem::take(&mut cx.page_state.page.editors.saving) {
         match task.take() {
@@ -232,7 +239,8 @@ pub fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
     }
 }
 
-/// Draws the editor `key`, if it is open. `draw_fields` returns the ids of its fields; it saves while none has the focus.
+/// Draws the editor `key`, if it is open. `draw_fields` returns the ids of its fields; it saves
+/// while none has the focus.
 fn draw_editor(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
@@ -356,7 +364,8 @@ fn draw_text(ui: &mut Ui, editor: &mut Editor, label: &str, stored: &str) -> Id 
     field.id
 }
 
-/// Draws a field for each strength, and buttons that hide it or bring the hidden ones back. Returns the ids of the fields.
+/// Draws a field for each strength, and buttons that hide it or bring the hidden ones back. Returns
+/// the ids of the fields.
 fn draw_strengths(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,

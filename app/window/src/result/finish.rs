@@ -251,7 +251,8 @@ fn show_cause(cx: &mut PageContext<'_, PageState>, caution: Option<&Caution>) {
     }
 }
 
-/// The author line of this device's profile. The fingerprint covers it, so it is saved before the user signs.
+/// The author line of this device's profile. The fingerprint covers it, so it is saved before the
+/// user signs.
 #[derive(Debug, Default)]
 pub(super) struct AuthorOffer {
     text: String,

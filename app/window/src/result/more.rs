@@ -1,4 +1,5 @@
-//! The rarely needed parts of Result: its menu with two dialogs, the links to further steps, and the footer.
+//! The rarely needed parts of Result: its menu with two dialogs, the links to further steps, and
+//! the footer.
 
 use egui::Ui;
 use muster_core::{next_step::NextStep, text::i18n::tr};
@@ -66,7 +67,8 @@ pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown:
                 ui.close();
             }
         }
-        // For a user who works alone, Discuss isn't in the sidebar. Between reviews, it has no tab for a first check.
+        // For a user who works alone, Discuss isn't in the sidebar. Between reviews, it has no tab
+        // for a first check.
         let is_closed = shown.review.state == ReviewState::Closed;
         if (shown.workspace.is_alone() || (is_closed && cx.why_not(Permission::Judge).is_none()))
             && picker::list_entry(ui, false, tr!("agree-checks")).clicked()

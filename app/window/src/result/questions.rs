@@ -23,7 +23,8 @@ const LIST_SHARE: f32 = 0.55;
 const NUMBER_WIDTH: f32 = 84.0;
 const NAME_WIDTH: f32 = 112.0;
 const SPREAD_WIDTH: f32 = 108.0;
-/// The details begin at most this far above their row, and this much of the card is scrolled into view.
+/// The details begin at most this far above their row, and this much of the card is scrolled into
+/// view.
 const REACH: f32 = 400.0;
 
 /// The unfolded dimension and question.
@@ -42,7 +43,8 @@ pub(super) struct QuestionsState {
 }
 
 impl QuestionsState {
-    /// Forgets the choices that were made for another review. A respondent begins at their own dimension.
+    /// Forgets the choices that were made for another review. A respondent begins at their own
+    /// dimension.
     pub(super) fn follow(&mut self, shown: ShownReview<'_>) {
         if self.review != Some(shown.review.id) {
             let dimension = brief::own_dimension(shown.workspace, shown.review);

@@ -1,6 +1,8 @@
-//! The dialog Share on Result and Plan: the choice of page, slides, report or package, with a preview.
+//! The dialog Share on Result and Plan: the choice of page, slides, report or package, with a
+//! preview.
 //!
-//! Language, further formats, the plan by itself and the record, which names people, are behind “Options”.
+//! Language, further formats, the plan by itself and the record, which names people, are behind
+//! “Options”.
 
 pub mod data;
 mod options;
@@ -185,7 +187,8 @@ fn draw_dialog(
     is_closed.then_some(())
 }
 
-/// Draws the view above the message about the export. They share `size`, so that saving moves no button.
+/// Draws the view above the message about the export. They share `size`, so that saving moves no
+/// button.
 fn draw_view_column(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,

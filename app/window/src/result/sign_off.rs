@@ -189,7 +189,8 @@ pub(super) fn draw_dialog(
         text::strong(ui, &panel.subject);
         text::code(ui, &panel.fingerprint).on_hover_text(tr!("results-dialog-same"));
         ui.add_space(theme::XS);
-        // The scrolled part keeps the id of the field below, and so its focus, when the cautions change.
+        // The scrolled part keeps the id of the field below, and so its focus, when the cautions
+        // change.
         dialog::scrolled(ui, |ui| match changeset.as_ref().map(Changeset::cautions) {
             Ok(all) => cautions::draw_lines(ui, shown.workspace, all),
             Err(reason) => drop(text::muted(ui, reason)),

@@ -1,4 +1,5 @@
-//! Sync and backup, the dialog behind the status line: two switches, the backup, the recovery code and files.
+//! Sync and backup, the dialog behind the status line: two switches, the backup, the recovery code
+//! and files.
 
 mod backup;
 pub mod data;

@@ -1,5 +1,5 @@
-//! Folders of a workspace: their dialog in Sync and backup, choosing one on any page, and the warning about a folder
-//! that doesn't work, has moved or was emptied.
+//! Folders of a workspace: their dialog in Sync and backup, choosing one on any page, and the
+//! warning about a folder that doesn't work, has moved or was emptied.
 
 use std::path::PathBuf;
 
@@ -102,7 +102,8 @@ fn choose(
     cx.page_state.folders.new_folder = Some(NewFolder { kind, replaces, step });
 }
 
-/// Reads and writes all folders of the workspace shown, if it has any. The result is shown as a message.
+/// Reads and writes all folders of the workspace shown, if it has any. The result is shown as a
+/// message.
 pub fn exchange_now(cx: &mut PageContext<'_, PageState>) {
     let Some(synced) = cx.synced_workspace() else { return };
     if !synced.sync.folders.is_empty() {
@@ -182,8 +183,8 @@ fn describe_problem(status: &FolderStatus) -> Option<Advice> {
     Some(advice::folder::on_problem(&status.path, status.problem.as_ref()?))
 }
 
-/// Returns a shared folder that has stopped working, or else a folder with a notice. A slow one usually recovers by
-/// itself, and isn't returned.
+/// Returns a shared folder that has stopped working, or else a folder with a notice. A slow one
+/// usually recovers by itself, and isn't returned.
 pub fn folder_to_warn_of(synced: &SyncedWorkspace) -> Option<&FolderStatus> {
     let is_broken = |folder: &&FolderStatus| {
         folder.kind == FolderKind::Shared
@@ -219,7 +220,8 @@ fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, status: &Folde
     }
 }
 
-/// Returns the label of the button that fixes the problem of a folder; `None` while it can't be pressed.
+/// Returns the label of the button that fixes the problem of a folder; `None` while it can't be
+/// pressed.
 fn fix_label(cx: &PageContext<'_, PageState>, status: &FolderStatus) -> Option<&'static str> {
     if why_not(cx).is_some() {
         None
@@ -319,7 +321,8 @@ fn draw_folder(
     draw_skipped_files(ui, workspace, status);
 }
 
-/// Draws the link that moves a folder. A notice has its own button for that, so the link then keeps the folder.
+/// Draws the link that moves a folder. A notice has its own button for that, so the link then keeps
+/// the folder.
 fn draw_move_link(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,

@@ -120,7 +120,8 @@ fn draw_tree(ui: &mut Ui, expanded: &mut BTreeSet<NodeId>, preview: &FrameworkPr
             continue;
         }
         for line in &dimension.lines {
-            // A dimension that is also a question is the only line below itself. It is always expanded there.
+            // A dimension that is also a question is the only line below itself. It is always
+            // expanded there.
             let is_dimension = line.id == dimension.id;
             if draw_line(ui, line, is_dimension || expanded.contains(&line.id)) && !is_dimension {
                 pressed = Some(line.id.clone());

@@ -64,8 +64,8 @@ impl JoinPageState {
     }
 }
 
-/// Returns whether `text` contains a ticket, or is a damaged one. Welcome uses it to recognise a ticket that was pasted
-/// into a field for a name.
+/// Returns whether `text` contains a ticket, or is a damaged one. Welcome uses it to recognise a
+/// ticket that was pasted into a field for a name.
 pub fn is_ticket(text: &str) -> bool {
     let is_damaged = || {
         text.split_whitespace().count() == 1
@@ -125,7 +125,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     });
 }
 
-/// Reads the file that the user has chosen. Muster's other files are opened as if they were dropped.
+/// Reads the file that the user has chosen. Muster's other files are opened as if they were
+/// dropped.
 fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_, PageState>) {
     if let Some(Ok(path)) = cx.page_state.join.choosing.take() {
         let content = OpenedFile::recognise(&path);
@@ -238,7 +239,8 @@ fn ask_who(
     })
 }
 
-/// Returns the name of a user who isn't the invited person, once they ask to join. They can't act for a member.
+/// Returns the name of a user who isn't the invited person, once they ask to join. They can't act
+/// for a member.
 fn ask_for_name(
     ui: &mut Ui,
     state: &mut JoinPageState,

@@ -1,4 +1,5 @@
-//! The dialog for an invited person's request file. If that has no answers, it offers the bundle that tells their device of the admission.
+//! The dialog for an invited person's request file. If that has no answers, it offers the bundle
+//! that tells their device of the admission.
 
 use std::path::{Path, PathBuf};
 
@@ -54,7 +55,8 @@ enum JoinFileStage {
     Opening(Task<FileContent, String>),
     /// The node answers the request in these bytes.
     Working(Vec<u8>, Task<JoinFile>),
-    /// The node is done: a file can be saved, the request has to be accepted first, or there is an error.
+    /// The node is done: a file can be saved, the request has to be accepted first, or there is an
+    /// error.
     Finished(FinishedFile),
 }
 
@@ -183,7 +185,8 @@ fn draw_finished(
     JoinFileStage::Finished(finished)
 }
 
-/// Says what became of the request. Returns the reason why the user can't accept it, if there is one.
+/// Says what became of the request. Returns the reason why the user can't accept it, if there is
+/// one.
 fn draw_file(ui: &mut Ui, cx: &PageContext<'_, PageState>, file: &JoinFile) -> Option<String> {
     let workspace = &cx.node_state.workspaces.get(&file.workspace)?.workspace;
     if file.bytes.is_some() {

@@ -112,7 +112,8 @@ pub fn preload_frameworks() {
     }
 }
 
-/// Opens a review of the default framework with all defaults in the workspace shown. The page doesn't change.
+/// Opens a review of the default framework with all defaults in the workspace shown. The page
+/// doesn't change.
 pub fn open_default(cx: &mut PageContext<'_, PageState>, questions: QuestionSet) {
     let Some((workspace, framework)) = cx.workspace().zip(defaults::framework()) else { return };
     let assessment = defaults::new_assessment(workspace, framework, questions);
@@ -122,7 +123,8 @@ pub fn open_default(cx: &mut PageContext<'_, PageState>, questions: QuestionSet)
     cx.commit(&review);
 }
 
-/// Starts the review after the one shown, with the defaults. `baselines` replace those of the last review.
+/// Starts the review after the one shown, with the defaults. `baselines` replace those of the last
+/// review.
 ///
 /// The page is shown instead if there is something to read first.
 pub fn start_next(cx: &mut PageContext<'_, PageState>, baselines: Option<BTreeSet<Name>>) {
@@ -329,7 +331,8 @@ pub fn continue_opening(cx: &mut PageContext<'_, PageState>) {
     }
 }
 
-/// Applies the chosen questions to a review of an existing assessment, and shows the review unless the user has moved on.
+/// Applies the chosen questions to a review of an existing assessment, and shows the review unless
+/// the user has moved on.
 fn finish_opening(
     cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,

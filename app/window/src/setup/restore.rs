@@ -1,4 +1,5 @@
-//! The one dialog that takes the recovery code. It asks for a copy of the workspace, unless this device has one.
+//! The one dialog that takes the recovery code. It asks for a copy of the workspace, unless this
+//! device has one.
 
 use std::path::{Path, PathBuf};
 
@@ -217,7 +218,8 @@ fn draw_confirmations(ui: &mut Ui, state: &mut RestoreState, failure: Option<&Ad
     }
 }
 
-/// Closes the dialog and opens the workspace once it is restored. A failure becomes a message if the dialog is closed.
+/// Closes the dialog and opens the workspace once it is restored. A failure becomes a message if
+/// the dialog is closed.
 pub(super) fn finish_restoring(cx: &mut PageContext<'_, PageState>) {
     if let Some(mut outcome) = cx.page_state.welcome.restoring.take_value() {
         cx.page_state.restore = None;

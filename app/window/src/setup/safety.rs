@@ -1,4 +1,5 @@
-//! The dialog with the recovery code, the backup folder and the protection of the key. Only the user opens it.
+//! The dialog with the recovery code, the backup folder and the protection of the key. Only the
+//! user opens it.
 
 mod data;
 
@@ -36,9 +37,11 @@ use crate::{
 #[derive(Debug, Default)]
 pub struct SafetyDialogState {
     dialog: Option<SafetyDialog>,
-    /// The automatic move of the key. A failure isn't reported: Sync and backup offers to protect the key.
+    /// The automatic move of the key. A failure isn't reported: Sync and backup offers to protect
+    /// the key.
     moving_key: Option<Task<()>>,
-    /// The backup folder that is being added, and the choices that are carried out only if that works.
+    /// The backup folder that is being added, and the choices that are carried out only if that
+    /// works.
     adding: Option<(Task<Outcome<FolderAdded>>, SecureWorkspace)>,
     /// The user's choices while they are carried out. They go on if the dialog is closed.
     securing: Task<Option<Advice>>,

@@ -71,7 +71,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     proxy::draw_dialog(ui, cx);
 }
 
-/// Draws `label` beside its control, or above it in a narrow window. The control gets the label as its name.
+/// Draws `label` beside its control, or above it in a narrow window. The control gets the label as
+/// its name.
 fn draw_row(ui: &mut Ui, label: &str, control: impl FnOnce(&mut Ui, &str)) {
     if ui.available_width() < 3.0 * LABEL_WIDTH {
         text::body(ui, label);
@@ -113,7 +114,8 @@ fn draw_choices(ui: &mut Ui, settings: &WindowSettings) -> Option<SettingChange>
     changes.into_iter().flatten().next()
 }
 
-/// Draws the values of a setting with their labels. Returns the one that the user chose instead of `current`.
+/// Draws the values of a setting with their labels. Returns the one that the user chose instead of
+/// `current`.
 fn choose<T: Copy + PartialEq>(
     ui: &mut Ui,
     label: &str,
@@ -163,7 +165,8 @@ fn draw_profile(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     }
 }
 
-/// Saves typed names. Called when the field loses the focus, another page is shown, or the window closes.
+/// Saves typed names. Called when the field loses the focus, another page is shown, or the window
+/// closes.
 pub fn save_and_leave(cx: &mut PageContext<'_, PageState>) {
     profile::save_author(cx);
     let settings = &cx.state.settings;

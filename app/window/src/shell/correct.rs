@@ -112,7 +112,8 @@ fn draw_name_dialog(
             tr!("correct-review")
         }
     };
-    // An intent sees only one workspace, so the names of the other workspaces are checked here, as the node does.
+    // An intent sees only one workspace, so the names of the other workspaces are checked here, as
+    // the node does.
     let mut others = cx.node_state.workspaces.values().filter(|it| it.workspace.id != id);
     let is_taken = form.target == RenameTarget::Workspace
         && others.any(|it| is_same_name(&it.workspace.name, &form.typed));
@@ -213,7 +214,8 @@ fn draw_review_dialog(
     }
 }
 
-/// Draws links to the larger changes of `review` that the user may make. Returns the one that was pressed.
+/// Draws links to the larger changes of `review` that the user may make. Returns the one that was
+/// pressed.
 fn draw_remedies(ui: &mut Ui, cx: &ShellContext<'_>, review: ReviewId) -> Option<Remedy> {
     let mut pressed = None;
     ui.horizontal_wrapped(|ui| {

@@ -37,7 +37,8 @@ pub(crate) fn move_to(ctx: &egui::Context, side: Side) {
     ctx.send_viewport_cmd(ViewportCommand::OuterPosition(pos2(left, 0.0)));
 }
 
-/// Closes a colleague's window once the first window has closed, which ends this process's standard input.
+/// Closes a colleague's window once the first window has closed, which ends this process's standard
+/// input.
 pub(crate) fn close_with_first(ctx: &egui::Context) {
     let ctx = ctx.clone();
     let wait = move || {
@@ -49,7 +50,8 @@ pub(crate) fn close_with_first(ctx: &egui::Context) {
     }
 }
 
-/// Invites the experiment while the device is offline, and says afterwards whether the devices agree.
+/// Invites the experiment while the device is offline, and says afterwards whether the devices
+/// agree.
 pub(super) fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>, synced: &SyncedWorkspace) {
     let workspace = &synced.workspace;
     let Some(me) = workspace.me.and_then(|it| workspace.members.get(&it)) else { return };

@@ -1,11 +1,11 @@
 //! Handles files that are dropped on the window or opened with Muster.
 //!
-//! Muster's own files are accepted on every page, also inside emails. The meaning of other files depends on the page:
-//! evidence on Answer, a framework on New review, actions on Plan, and
-//! replies of guests or an earlier review on most other pages.
+//! Muster's own files are accepted on every page, also inside emails. The meaning of other files
+//! depends on the page: evidence on Answer, a framework on New review, actions on Plan, and replies
+//! of guests or an earlier review on most other pages.
 //!
-//! **Invariant:** each file gets its turn, or is named in an error. The next one waits until the user has left the page or
-//! dialog of the one before.
+//! **Invariant:** each file gets its turn, or is named in an error. The next one waits until the
+//! user has left the page or dialog of the one before.
 
 use std::{collections::VecDeque, path::PathBuf};
 
@@ -71,7 +71,8 @@ enum Turn {
 #[derive(Debug)]
 struct SortedFiles {
     unpacked: UnpackedFiles,
-    /// Those of the other files that share the page of replies: emails, and sheets with the code of a request.
+    /// Those of the other files that share the page of replies: emails, and sheets with the code of
+    /// a request.
     replies: Vec<PathBuf>,
 }
 
@@ -145,7 +146,8 @@ fn is_reading(cx: &mut ShellContext<'_>) -> bool {
         || page_state.answer.attached.is_reading()
 }
 
-/// Returns whether a file has a page or dialog that the user hasn't left. The page of replies takes any number of files.
+/// Returns whether a file has a page or dialog that the user hasn't left. The page of replies takes
+/// any number of files.
 fn is_file_shown(ctx: &egui::Context, cx: &ShellContext<'_>) -> bool {
     let screen = cx.state.screen;
     let setup = &cx.page_state.setup;
@@ -188,7 +190,8 @@ fn advance_queue(ctx: &egui::Context, cx: &mut ShellContext<'_>) {
     ctx.request_repaint();
 }
 
-/// Takes the next file out of `files` and opens it. Replies are taken together, and so are unusable files.
+/// Takes the next file out of `files` and opens it. Replies are taken together, and so are unusable
+/// files.
 fn open_next(
     ctx: &egui::Context,
     cx: &mut ShellContext<'_>,
@@ -337,7 +340,8 @@ fn open_ticket(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
     cx.push_effect(Effect::Go(Screen::Join));
 }
 
-/// Warns that the files at `paths` can't be used here, and names the kinds of files that the page accepts.
+/// Warns that the files at `paths` can't be used here, and names the kinds of files that the page
+/// accepts.
 fn warn_unusable(cx: &mut ShellContext<'_>, paths: &[PathBuf]) {
     /// Most files that the warning names.
     const MAX_NAMED: usize = 5;

@@ -10,7 +10,8 @@ use muster_model::rights::Permission;
 use super::page_states::ShellContext;
 use crate::{route::Route, widgets::feedback};
 
-/// Offers to merge the review shown with its twin. A facilitator also learns whose answers the other one still holds.
+/// Offers to merge the review shown with its twin. A facilitator also learns whose answers the
+/// other one still holds.
 pub(super) fn draw_notice(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let Some((workspace, review)) = cx.workspace().zip(cx.review()) else { return };
     let mut duplicates = workspace.duplicate_reviews().into_iter();

@@ -1,4 +1,5 @@
-//! The banner and the dialog about other devices' orders to erase words that the user's backup still has.
+//! The banner and the dialog about other devices' orders to erase words that the user's backup
+//! still has.
 
 use egui::{Frame, Panel, Ui};
 use muster_core::{setup::folder::describe_pending_erasure, text::i18n::tr};
@@ -20,7 +21,8 @@ pub struct ErasureState {
     is_open: bool,
 }
 
-/// Draws the banner about the first pending erasure, and the dialog with all of them. No other banner takes its place.
+/// Draws the banner about the first pending erasure, and the dialog with all of them. No other
+/// banner takes its place.
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let is_shown = cx.state.screen.needs_workspace();
     let Some(synced) = cx.synced_workspace().filter(|_| is_shown) else { return };

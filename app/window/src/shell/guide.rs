@@ -1,4 +1,5 @@
-//! User guides in the help that the key `?` opens: the list of guides, and the dialog that shows one of them.
+//! User guides in the help that the key `?` opens: the list of guides, and the dialog that shows
+//! one of them.
 
 use egui::{ColorImage, Id, Image, Stroke, StrokeKind, TextureHandle, TextureOptions, Ui};
 use muster_core::{

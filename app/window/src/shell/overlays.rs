@@ -1,5 +1,5 @@
-//! Overlays above the page. Those drawn here are the help behind `?`, the messages of this session, and the recovery
-//! code; the palette is in a module of its own.
+//! Overlays above the page. Those drawn here are the help behind `?`, the messages of this session,
+//! and the recovery code; the palette is in a module of its own.
 
 use egui::Ui;
 use muster_base::ids::WorkspaceId;
@@ -45,7 +45,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
 
 /// Shows a recovery code that has replaced another. It isn't stored, so it can't be shown again.
 ///
-/// Only its confirmation button closes it. Enter is ignored, because it may be meant for the previous form.
+/// Only its confirmation button closes it. Enter is ignored, because it may be meant for the
+/// previous form.
 fn draw_recovery_code(ui: &mut Ui, cx: &mut ShellContext<'_>, workspace: WorkspaceId, code: &str) {
     let synced = cx.node_state.workspaces.get(&workspace).map(AsRef::as_ref);
     let shown =
@@ -64,7 +65,8 @@ fn draw_recovery_code(ui: &mut Ui, cx: &mut ShellContext<'_>, workspace: Workspa
     }
 }
 
-/// Draws help about the current page: the guides, its purpose, its keys, and the keys that work on every page.
+/// Draws help about the current page: the guides, its purpose, its keys, and the keys that work on
+/// every page.
 fn draw_help(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     if let Some(open) = cx.page_state.guide {
         return guide::draw_guide(ui, cx, open);

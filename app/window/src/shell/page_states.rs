@@ -55,7 +55,8 @@ pub struct ShellState {
 }
 
 impl ShellState {
-    /// Exchanges the state with that of another workspace. A page's state belongs to one workspace unless it is listed here.
+    /// Exchanges the state with that of another workspace. A page's state belongs to one workspace
+    /// unless it is listed here.
     pub fn swap_workspace(&mut self, other: &mut Self) {
         swap(self, other);
         // These belong to the device.

@@ -1,4 +1,5 @@
-//! Connects the pages: draws the one shown with the dialogs above it, and passes on their requests to each other.
+//! Connects the pages: draws the one shown with the dialogs above it, and passes on their requests
+//! to each other.
 
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
 

@@ -1,4 +1,5 @@
-//! Search results of the command palette: commands, questions, people, actions, reviews and workspaces.
+//! Search results of the command palette: commands, questions, people, actions, reviews and
+//! workspaces.
 
 use egui::Ui;
 use muster_base::ids::{ActionId, MemberId, NodeId, ReviewId, WorkspaceId};
@@ -120,8 +121,8 @@ fn command_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
     all.map(command_item).collect()
 }
 
-/// Returns the reason why the user's role doesn't allow what the title of `command` offers, if so. The page itself
-/// can still be read.
+/// Returns the reason why the user's role doesn't allow what the title of `command` offers, if so.
+/// The page itself can still be read.
 fn why_not_allowed(cx: &ShellContext<'_>, command: WindowCommand) -> Option<String> {
     if command == WindowCommand::Go(Screen::NewReview) {
         cx.why_not(Permission::OpenReview)

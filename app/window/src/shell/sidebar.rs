@@ -1,4 +1,5 @@
-//! The sidebar: the menus of workspace and review, the pages that the user is offered, the status and the tools.
+//! The sidebar: the menus of workspace and review, the pages that the user is offered, the status
+//! and the tools.
 
 use std::sync::Arc;
 
@@ -127,7 +128,8 @@ fn draw_item(
     }
 }
 
-/// Returns the [`badge`] of `screen`. It is computed once for each snapshot, since some walk through all answers.
+/// Returns the [`badge`] of `screen`. It is computed once for each snapshot, since some walk
+/// through all answers.
 fn cached_badge(screen: Screen, cx: &mut ShellContext<'_>) -> Arc<Option<String>> {
     // Home counts the dates of all workspaces.
     let Some(synced) = cx.synced_workspace().filter(|_| screen != Screen::Home) else {

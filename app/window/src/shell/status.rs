@@ -1,4 +1,5 @@
-//! The status line at the foot of the sidebar: whether the devices agree, and anything urgent about saving and backup.
+//! The status line at the foot of the sidebar: whether the devices agree, and anything urgent about
+//! saving and backup.
 
 use egui::Ui;
 use muster_core::{
@@ -17,7 +18,8 @@ use crate::{
     widgets::sidebar_item::{self, StatusItem},
 };
 
-/// Draws the status line. In a team, a statement about saving or backup gets a line only if it is urgent.
+/// Draws the status line. In a team, a statement about saving or backup gets a line only if it is
+/// urgent.
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     let Some(synced) = cx.synced_workspace() else { return };
     let entries = exchange::data::status(&cx.for_setup(), synced);

@@ -59,7 +59,8 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
             action::perform(ctx, &mut cx.for_collect(), CollectAction::Answer(Some(guest)));
         }
         NextStep::Send => {
-            // Collect shows that a facilitator's answers are complete. Others see on Answer how theirs travel.
+            // Collect shows that a facilitator's answers are complete. Others see on Answer how
+            // theirs travel.
             if let (Screen::Collect, Some(review)) = (cx.state.screen, cx.review()) {
                 return on_collect(cx, CollectAction::Submit(review.id));
             }

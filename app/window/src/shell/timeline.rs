@@ -1,4 +1,5 @@
-//! List of events in a workspace, the latest first. It never contains answers, or the routine work of devices.
+//! List of events in a workspace, the latest first. It never contains answers, or the routine work
+//! of devices.
 
 use egui::Ui;
 use muster_core::text::{explain, i18n::tr, labels, news};

@@ -28,7 +28,8 @@ pub struct UnsavedText {
 }
 
 impl UnsavedText {
-    /// Reads the output of [`Self::bytes`]. Input stored by another version in an unknown format is dropped.
+    /// Reads the output of [`Self::bytes`]. Input stored by another version in an unknown format is
+    /// dropped.
     pub fn read(bytes: &[u8]) -> Self {
         serde_json::from_slice(bytes).unwrap_or_default()
     }
@@ -64,7 +65,8 @@ impl ShellState {
         unsaved
     }
 
-    /// Restores unsaved input for `workspace`. Fields in which the user has typed since stay as they are.
+    /// Restores unsaved input for `workspace`. Fields in which the user has typed since stay as
+    /// they are.
     pub fn restore(&mut self, workspace: WorkspaceId, unsaved: UnsavedText) {
         self.answer.restore(unsaved.answers);
         self.result.page.editors.restore(unsaved.judgements);

@@ -40,7 +40,8 @@ fn describe_needed_update(cx: &ShellContext<'_>) -> Option<String> {
     Some(format!("{}. {}", advice.headline, advice.remedy))
 }
 
-/// Draws a notice in place of a page of a review that needs a newer program. Returns whether it did.
+/// Draws a notice in place of a page of a review that needs a newer program. Returns whether it
+/// did.
 pub(super) fn draw_newer_review(screen: Screen, ui: &mut Ui, cx: &ShellContext<'_>) -> bool {
     let shows_review = match screen {
         // Without a framework, Collect only lists the members.

@@ -19,7 +19,8 @@ impl RelayInput {
         Self { url, token: String::new() }
     }
 
-    /// Parses the input; `None` without an address. An empty token keeps that of the `known` relay at the address.
+    /// Parses the input; `None` without an address. An empty token keeps that of the `known` relay
+    /// at the address.
     pub fn parse(&self, known: &[Relay]) -> Option<Result<Relay, Advice>> {
         if self.url.trim().is_empty() {
             return None;

@@ -125,7 +125,8 @@ pub enum SettingsError {
 }
 
 impl WindowSettings {
-    /// Reads `file`. Returns the defaults if there is none, and an error as well if it can't be read.
+    /// Reads `file`. Returns the defaults if there is none, and an error as well if it can't be
+    /// read.
     pub fn read(file: &Path) -> (Self, Option<SettingsError>) {
         match Self::try_read(file) {
             Ok(settings) => (settings.with_valid_values(), None),

@@ -1,4 +1,5 @@
-//! Messages that appear below the page for a few seconds. A panel lists all messages of this session.
+//! Messages that appear below the page for a few seconds. A panel lists all messages of this
+//! session.
 
 pub use crate::widgets::toast::ToastKind;
 use std::{collections::VecDeque, path::PathBuf};
@@ -28,7 +29,8 @@ pub struct ToastMessage {
     pub remedy: String,
     /// Buttons below it.
     pub offer: ToastOffer,
-    /// Time at which the message is hidden, in seconds of the window's clock; `None` if only the user closes it.
+    /// Time at which the message is hidden, in seconds of the window's clock; `None` if only the
+    /// user closes it.
     pub until: Option<f64>,
     /// The workspace concerned. The message is hidden while another one is shown.
     workspace: Option<WorkspaceId>,
@@ -53,7 +55,8 @@ pub const MAX_VISIBLE: usize = 3;
 const MAX_MESSAGES: usize = 200;
 /// Seconds for which a message is shown.
 const SHOWN_SECONDS: f64 = 8.0;
-/// Least time until the next frame that hides a message, so that rounding causes no series of frames.
+/// Least time until the next frame that hides a message, so that rounding causes no series of
+/// frames.
 const MIN_WAIT_SECONDS: f64 = 0.05;
 /// Seconds for a message that is long or offers to open a file.
 const SHOWN_SECONDS_LONG: f64 = 30.0;
@@ -67,7 +70,8 @@ impl ToastMessage {
 }
 
 impl ToastList {
-    /// Sets the workspace shown. New messages belong to it, and those of other workspaces are hidden.
+    /// Sets the workspace shown. New messages belong to it, and those of other workspaces are
+    /// hidden.
     pub fn set_workspace(&mut self, workspace: Option<WorkspaceId>) {
         self.workspace = workspace;
     }
@@ -93,7 +97,8 @@ impl ToastList {
         self.add(ToastKind::Done, Advice::new(headline, remedy), ToastOffer::File(path), now);
     }
 
-    /// Shows a message about the last change, and offers to undo it. The next change closes the message.
+    /// Shows a message about the last change, and offers to undo it. The next change closes the
+    /// message.
     pub fn show_undoable(&mut self, headline: &str, remedy: &str, now: f64) {
         self.close_replaceable();
         self.add(ToastKind::Done, Advice::new(headline, remedy), ToastOffer::Undo, now);
@@ -126,7 +131,8 @@ impl ToastList {
         }
     }
 
-    /// Shows a message about the last undone or repeated change. It replaces the message about the change before.
+    /// Shows a message about the last undone or repeated change. It replaces the message about the
+    /// change before.
     pub fn show_replacing(&mut self, headline: &str, remedy: &str, now: f64) {
         self.close_replaceable();
         self.show(ToastKind::Done, headline, remedy, now);
@@ -175,7 +181,8 @@ impl ToastList {
         self.visible_ids.retain(|it| *it != id);
     }
 
-    /// Restarts the time of the message that offers to undo, for as long as the user can't reach it.
+    /// Restarts the time of the message that offers to undo, for as long as the user can't reach
+    /// it.
     pub fn prolong_undo(&mut self, now: f64) {
         for message in &mut self.messages {
             if message.offer == ToastOffer::Undo && self.visible_ids.contains(&message.id) {

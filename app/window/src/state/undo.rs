@@ -1,4 +1,5 @@
-//! Undo and redo. Undoing writes a new change that restores the user's previous value. Changes of others stay.
+//! Undo and redo. Undoing writes a new change that restores the user's previous value. Changes of
+//! others stay.
 
 use std::{collections::VecDeque, sync::Arc};
 
@@ -34,7 +35,8 @@ pub struct UndoStep {
 }
 
 impl UndoStep {
-    /// Returns the step that takes back the guests and assignments in `edits`. Names that were given with them stay.
+    /// Returns the step that takes back the guests and assignments in `edits`. Names that were
+    /// given with them stay.
     pub fn for_people(workspace: WorkspaceId, edits: &[Edit]) -> Self {
         Self {
             workspace,
@@ -151,7 +153,8 @@ pub struct UndoHistory {
     pending_edits: VecDeque<PendingEdit>,
     /// Number of changes that the node has saved or refused in this session.
     completed: usize,
-    /// Postponed undo and redo requests, each with the value that `completed` must reach before it runs.
+    /// Postponed undo and redo requests, each with the value that `completed` must reach before it
+    /// runs.
     waiting: VecDeque<(UndoDirection, usize)>,
 }
 
@@ -175,8 +178,8 @@ pub enum UndoDirection {
 const MAX_STEPS: usize = 200;
 
 impl UndoHistory {
-    /// Returns the step that undoes those of `edits` that can be undone, or `None` if there are none. The first of them
-    /// gives the step its subject.
+    /// Returns the step that undoes those of `edits` that can be undone, or `None` if there are
+    /// none. The first of them gives the step its subject.
     ///
     /// If an earlier change is still being saved, undoing restores the value of that change.
     pub fn inverse(&self, workspace: &Workspace, edits: &[Edit]) -> Option<UndoStep> {
@@ -325,7 +328,8 @@ impl UndoHistory {
         })
     }
 
-    /// Returns the answer to `question` that `changed` replaces, including answers that are still being saved.
+    /// Returns the answer to `question` that `changed` replaces, including answers that are still
+    /// being saved.
     fn current_answer(
         &self,
         workspace: &Workspace,
@@ -376,8 +380,8 @@ impl UndoHistory {
         }
     }
 
-    /// Postpones an undo or redo if changes are still being saved, and returns whether it did. [`Self::next_ready`]
-    /// returns the request once they are saved.
+    /// Postpones an undo or redo if changes are still being saved, and returns whether it did.
+    /// [`Self::next_ready`] returns the request once they are saved.
     pub fn postpone_if_saving(&mut self, direction: UndoDirection) -> bool {
         let is_saving = !self.pending_edits.is_empty();
         if is_saving {
@@ -395,8 +399,8 @@ impl UndoHistory {
         self.waiting.pop_front().map(|(direction, _)| direction)
     }
 
-    /// Makes the waiting requests wait for all changes that are pending now. To be called after an undo or redo was
-    /// sent: it is a change, too, and the next request has to follow it.
+    /// Makes the waiting requests wait for all changes that are pending now. To be called after an
+    /// undo or redo was sent: it is a change, too, and the next request has to follow it.
     pub fn extend_wait(&mut self) {
         let sent = self.sent_count();
         self.waiting.iter_mut().for_each(|(_, required)| *required = sent);
@@ -546,8 +550,8 @@ fn undo_settings(
     (restored, subject)
 }
 
-/// Returns the entries that undo `entries`, and the subject of the change. They restore the current value of each
-/// field, and remove each action that `entries` create.
+/// Returns the entries that undo `entries`, and the subject of the change. They restore the current
+/// value of each field, and remove each action that `entries` create.
 fn undo_plan(
     plan: Option<&Arc<ActionPlan>>,
     entries: &[(ActionId, ActionEntry)],

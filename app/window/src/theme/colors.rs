@@ -1,4 +1,5 @@
-//! Colours of the window, named by their purpose, for each theme. The light theme shares its colours with paper.
+//! Colours of the window, named by their purpose, for each theme. The light theme shares its
+//! colours with paper.
 
 use egui::{Color32, Theme};
 use muster_core::charts::colors::{ChartColors, Color, PAPER};

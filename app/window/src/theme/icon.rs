@@ -1,7 +1,7 @@
 //! The icons of the window, named as in Lucide.
 //!
-//! **Invariant:** each is one glyph of `assets/fonts/lucide.ttf`; a test compares them with `lucide.tsv`. That table
-//! also lists the glyphs that are available for new icons.
+//! **Invariant:** each is one glyph of `assets/fonts/lucide.ttf`; a test compares them with
+//! `lucide.tsv`. That table also lists the glyphs that are available for new icons.
 
 /// One glyph of the icon font.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -82,7 +82,8 @@ fn visuals(colors: &ThemeColors, theme: Theme) -> Visuals {
 }
 
 fn widgets(colors: &ThemeColors) -> Widgets {
-    // `bg_fill` only colours the handles of scroll bars. All other widgets use `weak_bg_fill` or paint themselves.
+    // `bg_fill` only colours the handles of scroll bars. All other widgets use `weak_bg_fill` or
+    // paint themselves.
     let in_state = |fill, edge, ink, handle| WidgetVisuals {
         bg_fill: handle,
         weak_bg_fill: fill,

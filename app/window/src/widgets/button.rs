@@ -39,7 +39,8 @@ pub struct Button<'a> {
 }
 
 impl<'a> Button<'a> {
-    /// The main action of a page or dialog. Pressing Enter in a field above the button activates it.
+    /// The main action of a page or dialog. Pressing Enter in a field above the button activates
+    /// it.
     pub fn primary(text: &'a str) -> Self {
         Self { height: theme::FIELD, ..Self::new(ButtonKind::Primary, text) }
     }
@@ -164,8 +165,8 @@ impl<'a> Button<'a> {
         if tooltip.is_empty() { response } else { response.on_hover_text(tooltip) }
     }
 
-    /// In a wrapping layout, begins a new row if the button doesn't fit into the current one. egui doesn't do that for
-    /// disabled buttons.
+    /// In a wrapping layout, begins a new row if the button doesn't fit into the current one. egui
+    /// doesn't do that for disabled buttons.
     fn begin_row(&self, ui: &mut Ui) {
         let layout = *ui.layout();
         let wraps = layout.is_horizontal() && layout.main_wrap() && !layout.prefer_right_to_left();

@@ -17,8 +17,8 @@ pub const PADDING: i8 = 6;
 /// Height of a cell with one line.
 const HEIGHT: f32 = 24.0;
 
-/// A value that looks like text and acts as a button. It shares its id with the [`editor`] that replaces it, and so
-/// keeps the focus.
+/// A value that looks like text and acts as a button. It shares its id with the [`editor`] that
+/// replaces it, and so keeps the focus.
 pub fn value(ui: &mut Ui, name: &str, shown: &str, ink: Color32) -> Response {
     let colors = theme::colors(ui);
     let padding = f32::from(PADDING);
@@ -176,7 +176,8 @@ pub enum ChoiceLabel<'a> {
     Icon(icon::Icon),
 }
 
-/// One of the [`choices`], called `name`. The keyboard chooses from within the editor, so Tab passes it by.
+/// One of the [`choices`], called `name`. The keyboard chooses from within the editor, so Tab
+/// passes it by.
 pub fn choice(
     ui: &mut Ui,
     name: &str,

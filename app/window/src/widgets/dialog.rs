@@ -39,7 +39,8 @@ struct DialogState {
 
 /// Draws a dialog of `width`. `content` returns a value once one of its buttons is pressed.
 ///
-/// If its text was changed, Escape and a click beside it ask before the text is discarded. So does closing the window.
+/// If its text was changed, Escape and a click beside it ask before the text is discarded. So does
+/// closing the window.
 #[track_caller]
 pub fn show<R>(
     ui: &mut Ui,
@@ -95,13 +96,14 @@ pub fn show<R>(
     result
 }
 
-/// Returns whether a dialog, a drop-down list or a menu is open. Keys then go to it and not to the page.
+/// Returns whether a dialog, a drop-down list or a menu is open. Keys then go to it and not to the
+/// page.
 pub fn is_any_open(ctx: &Context) -> bool {
     Popup::is_any_open(ctx) || ctx.memory(|it| it.top_modal_layer().is_some())
 }
 
-/// The widget that gets the focus back after a dialog, and the pass in which the dialog was closed. It is stored in
-/// egui's memory under `Id::NULL`.
+/// The widget that gets the focus back after a dialog, and the pass in which the dialog was closed.
+/// It is stored in egui's memory under `Id::NULL`.
 #[derive(Debug, Clone, Copy)]
 struct ReturningFocus {
     widget: Id,
@@ -118,7 +120,8 @@ fn schedule_focus(ui: &Ui, widget: Option<Id>) {
 
 /// Gives the focus back after a dialog. Called at the end of each pass.
 ///
-/// egui takes the focus from every widget behind a dialog until the pass after the dialog's last one.
+/// egui takes the focus from every widget behind a dialog until the pass after the dialog's last
+/// one.
 pub fn return_focus(ctx: &Context) {
     let Some(ReturningFocus { widget, since }) = ctx.data(|it| it.get_temp(Id::NULL)) else {
         return;
@@ -142,8 +145,8 @@ struct StoredText;
 #[derive(Debug, Clone, Copy, Default)]
 struct SavedText;
 
-/// Marks typed text that closing the window would lose, so that the window asks first. Forms on a page call it in each
-/// pass; [`show`] does so for dialogs.
+/// Marks typed text that closing the window would lose, so that the window asks first. Forms on a
+/// page call it in each pass; [`show`] does so for dialogs.
 pub fn mark_unsaved_text(ui: &Ui) {
     ui.data_mut(|it| it.insert_temp(Id::NULL, UnsavedMark));
 }
@@ -153,8 +156,9 @@ pub fn take_unsaved_mark(ctx: &Context) -> bool {
     take_mark::<UnsavedMark>(ctx)
 }
 
-/// Marks the dialog drawn into `ui` as holding text that survives a restart, even if the text was typed before the
-/// dialog opened. Escape asks before it discards the text. Closing the window keeps it.
+/// Marks the dialog drawn into `ui` as holding text that survives a restart, even if the text was
+/// typed before the dialog opened. Escape asks before it discards the text. Closing the window
+/// keeps it.
 pub fn mark_stored_text(ui: &Ui) {
     ui.data_mut(|it| it.insert_temp(Id::NULL, StoredText));
 }
@@ -168,7 +172,8 @@ fn take_mark<T: Clone + Default + Send + Sync + 'static>(ctx: &Context) -> bool 
     ctx.data_mut(|it| it.remove_temp::<T>(Id::NULL)).is_some()
 }
 
-/// Asks whether to discard the text typed in the dialog called `name`. The result is `true` for yes.
+/// Asks whether to discard the text typed in the dialog called `name`. The result is `true` for
+/// yes.
 fn ask_to_discard(ui: &mut Ui, name: &str) -> DialogResult<bool> {
     let title = tr!("widgets-discard");
     let modal = modal(ui, &format!("{title} {name}"), 420.0, |ui| {
@@ -200,8 +205,8 @@ fn modal<R>(
     let frame = Frame::popup(ui.style()).inner_margin(Margin::same(24));
     let available = ui.ctx().content_rect().width() - 2.0 * (theme::XL + theme::XS);
     let id = Id::unique(("dialog", name));
-    // The first pass only measures the content and draws nothing. So the dialog gets the right size, and the click that
-    // opened it is over before its first field gets the focus.
+    // The first pass only measures the content and draws nothing. So the dialog gets the right
+    // size, and the click that opened it is over before its first field gets the focus.
     let is_opening = is_opening(ui, id);
     let area = Modal::default_area(id).sizing_pass(is_opening);
     // A dialog moves up only as far as a message would cover it.
@@ -241,7 +246,8 @@ pub struct FrontDialog {
     pub layer: LayerId,
 }
 
-/// Returns the dialog that was drawn in front since the last call. The tests check the layout of each one.
+/// Returns the dialog that was drawn in front since the last call. The tests check the layout of
+/// each one.
 pub fn take_front(ctx: &Context) -> Option<FrontDialog> {
     ctx.data_mut(|it| it.remove_temp::<Option<FrontDialog>>(Id::NULL)).flatten()
 }
@@ -251,7 +257,8 @@ pub fn raise(ui: &Ui, name: &str) {
     ui.ctx().move_to_top(Modal::default_area(Id::unique(("dialog", name))).layer());
 }
 
-/// Returns whether the dialog `id` wasn't drawn in the previous pass, and remembers the current one.
+/// Returns whether the dialog `id` wasn't drawn in the previous pass, and remembers the current
+/// one.
 fn is_opening(ui: &Ui, id: Id) -> bool {
     let id = Id::unique(("dialog pass", id));
     let now = ui.ctx().cumulative_pass_nr();
@@ -263,7 +270,8 @@ fn is_opening(ui: &Ui, id: Id) -> bool {
     before.is_none_or(|it| it + 1 < now)
 }
 
-/// Requests another frame if the size has changed: egui centres a dialog by the size of the previous frame.
+/// Requests another frame if the size has changed: egui centres a dialog by the size of the
+/// previous frame.
 fn center_again(ui: &Ui, id: Id, size: egui::Vec2) {
     let before = ui.data(|it| it.get_temp::<egui::Vec2>(id));
     ui.data_mut(|it| it.insert_temp(id, size));
@@ -287,8 +295,8 @@ pub fn buttons<R>(ui: &mut Ui, add: impl FnOnce(&mut Ui) -> R) -> R {
     ui.horizontal(|ui| ui.with_layout(Layout::right_to_left(Align::Center), add).inner).inner
 }
 
-/// Two buttons of a dialog. The one that cancels comes first, also with Tab. Once one is pressed, returns whether it was
-/// `confirm`.
+/// Two buttons of a dialog. The one that cancels comes first, also with Tab. Once one is pressed,
+/// returns whether it was `confirm`.
 pub fn choice(ui: &mut Ui, cancel: Button<'_>, confirm: Button<'_>) -> Option<bool> {
     ui.add_space(theme::M);
     let row = ui.horizontal(|ui| {
@@ -319,12 +327,13 @@ struct Heights {
     whole: f32,
     /// The [`flexible`] part.
     flexible: f32,
-    /// The tallest bar of messages since it opened. So its buttons don't move when a message expires.
+    /// The tallest bar of messages since it opened. So its buttons don't move when a message
+    /// expires.
     messages: f32,
 }
 
-/// The one part of a dialog that gives way in a window of little height. `content` gets the height that the other
-/// parts leave, so the buttons always stay in sight.
+/// The one part of a dialog that gives way in a window of little height. `content` gets the height
+/// that the other parts leave, so the buttons always stay in sight.
 pub fn flexible<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui, f32) -> R) -> R {
     let id = ui.layer_id().id;
     let last: Heights = ui.data(|it| it.get_temp(id)).unwrap_or_default();

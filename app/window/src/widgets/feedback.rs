@@ -6,7 +6,8 @@ use muster_core::text::{advice::Advice, i18n::tr};
 use super::{Button, layout, paint, text};
 use crate::theme::{self, icon};
 
-/// An error with its remedy, in a box. `next` labels an optional button; returns whether it was pressed.
+/// An error with its remedy, in a box. `next` labels an optional button; returns whether it was
+/// pressed.
 pub fn error_card(ui: &mut Ui, headline: &str, remedy: &str, next: Option<&str>) -> bool {
     let mut pressed = false;
     layout::callout(ui, theme::colors(ui).bad, icon::CIRCLE_ALERT, |ui| {
@@ -73,12 +74,14 @@ fn draw_message(ui: &mut Ui, headline: &str, remedy: &str, role: Role) {
     text::optional(ui, text::body, remedy);
 }
 
-/// A warning across the top of the window. `next` labels an optional button; returns whether it was pressed.
+/// A warning across the top of the window. `next` labels an optional button; returns whether it was
+/// pressed.
 pub fn banner(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
     draw_banner(ui, theme::colors(ui).warn, icon::LOCK, message, next.map(Button::secondary))
 }
 
-/// A problem across the top of the window. `next` labels an optional button; returns whether it was pressed.
+/// A problem across the top of the window. `next` labels an optional button; returns whether it was
+/// pressed.
 pub fn alert(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
     draw_banner(
         ui,
@@ -89,12 +92,14 @@ pub fn alert(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
     )
 }
 
-/// Information across the top of the window. `next` labels an optional button; returns whether it was pressed.
+/// Information across the top of the window. `next` labels an optional button; returns whether it
+/// was pressed.
 pub fn notice(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
     draw_banner(ui, theme::colors(ui).info, icon::INFO, message, next.map(Button::secondary))
 }
 
-/// A step across the top of the window that comes before those of the page. Returns whether its button was pressed.
+/// A step across the top of the window that comes before those of the page. Returns whether its
+/// button was pressed.
 pub fn next_step(ui: &mut Ui, message: &str, label: &str) -> bool {
     let button = Button::primary(label).ignores_enter();
     draw_banner(ui, theme::colors(ui).info, icon::INFO, message, Some(button))

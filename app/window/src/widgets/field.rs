@@ -65,7 +65,8 @@ pub fn bare_area(
     response
 }
 
-/// A field of several lines for a list or pasted text. Enter submits the form instead of beginning a line.
+/// A field of several lines for a list or pasted text. Enter submits the form instead of beginning
+/// a line.
 pub fn pasted(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut String) -> Response {
     labelled(ui, label, |ui| {
         let width = ui.available_width();
@@ -114,7 +115,8 @@ pub fn short(ui: &mut Ui, name: &str, hint: &str, width: f32, value: &mut String
     field.accessible_name(name)
 }
 
-/// A field of a form that looks like text in `style` until it is pointed at. Screen readers say `name`.
+/// A field of a form that looks like text in `style` until it is pointed at. Screen readers say
+/// `name`.
 pub fn inline(
     ui: &mut Ui,
     name: &str,
@@ -172,7 +174,8 @@ pub fn bare_tick(ui: &mut Ui, is_on: &mut bool, label: &str) -> Response {
             style.bg_fill = style.weak_bg_fill;
         }
         if label.is_empty() {
-            // The widget is no wider than the box, so that it is centred under the heading of its column.
+            // The widget is no wider than the box, so that it is centred under the heading of its
+            // column.
             ui.spacing_mut().interact_size.y = ui.spacing().icon_width;
             ui.add(egui::Checkbox::without_text(is_on))
         } else {

@@ -1,13 +1,13 @@
-//! Scrolls so that the focused widget is visible, on every page, in every dialog and in every drop-down list.
-//! Also tracks whether the user is typing into the focused field.
+//! Scrolls so that the focused widget is visible, on every page, in every dialog and in every
+//! drop-down list. Also tracks whether the user is typing into the focused field.
 
 use egui::{
     Context, Event, Id, Memory, Response, Ui,
     accesskit::{Action, ActionRequest, TreeId},
 };
 
-/// The focused widget that the window scrolled to last, and the egui pass in which it did. It is stored in egui's
-/// memory under `Id::NULL`.
+/// The focused widget that the window scrolled to last, and the egui pass in which it did. It is
+/// stored in egui's memory under `Id::NULL`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct FollowedFocus {
     widget: Id,
@@ -20,13 +20,15 @@ const SCROLL_STEP: f32 = 100.0;
 /// Part of a widget that may be hidden at the edge, in points.
 const TOLERANCE: f32 = 1.0;
 
-/// Width of a widget that has to be visible, in points. If less is visible, a table scrolls sideways.
+/// Width of a widget that has to be visible, in points. If less is visible, a table scrolls
+/// sideways.
 const MIN_VISIBLE_WIDTH: f32 = 24.0;
 
-/// Scrolls to the widget that has just got the focus by a key. Called at the beginning of each pass.
+/// Scrolls to the widget that has just got the focus by a key. Called at the beginning of each
+/// pass.
 ///
-/// It sends the same scroll requests as a screen reader. egui handles them when it draws the widget, so pages need no
-/// scrolling code of their own.
+/// It sends the same scroll requests as a screen reader. egui handles them when it draws the
+/// widget, so pages need no scrolling code of their own.
 pub fn scroll_to_focus(ctx: &Context) {
     let Some(widget) = newly_focused(ctx) else { return };
     // The position is known once the widget was drawn.
@@ -62,7 +64,8 @@ fn request_steps(ctx: &Context, widget: Id, action: Action, hidden: f32) {
     }
 }
 
-/// Requests a repaint if the focus has moved, so that [`scroll_to_focus`] runs again. Called at the end of each pass.
+/// Requests a repaint if the focus has moved, so that [`scroll_to_focus`] runs again. Called at the
+/// end of each pass.
 pub fn follow_next_pass(ctx: &Context) {
     if newly_focused(ctx).is_some() {
         ctx.request_repaint();
@@ -83,7 +86,8 @@ fn newly_focused(ctx: &Context) -> Option<Id> {
     focused.filter(|_| focused != followed)
 }
 
-/// Scrolls a table sideways to the widget that has just got the focus. Called at the end of the table's content.
+/// Scrolls a table sideways to the widget that has just got the focus. Called at the end of the
+/// table's content.
 pub fn scroll_sideways(ui: &Ui) {
     let now = ui.ctx().cumulative_pass_nr();
     let followed = followed_focus(ui.ctx()).filter(|it| it.pass == now);
@@ -130,8 +134,8 @@ pub fn is_typing(ctx: &Context) -> bool {
     focused.is_some() && focused == ctx.data(|it| it.get_temp(Id::NULL))
 }
 
-/// The egui pass in which the pointer was over a widget that is clicked repeatedly. It is stored in egui's memory under
-/// `Id::NULL`.
+/// The egui pass in which the pointer was over a widget that is clicked repeatedly. It is stored in
+/// egui's memory under `Id::NULL`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct RepeatedClicks(u64);
 
@@ -143,8 +147,8 @@ pub fn allow_double_click(widget: &Response) {
     }
 }
 
-/// Returns whether the widget under the pointer [allows](allow_double_click) a double click, or is text, in which it
-/// selects a word. Called at the end of each pass.
+/// Returns whether the widget under the pointer [allows](allow_double_click) a double click, or is
+/// text, in which it selects a word. Called at the end of each pass.
 pub fn wants_double_click(ctx: &Context) -> bool {
     let now = RepeatedClicks(ctx.cumulative_pass_nr());
     ctx.output(|it| it.cursor_icon == egui::CursorIcon::Text)

@@ -1,8 +1,8 @@
-//! Shared behaviour of forms: the first field has the focus, and Enter presses the primary button that follows the
-//! fields. In a field of several lines Ctrl+Enter does so.
+//! Shared behaviour of forms: the first field has the focus, and Enter presses the primary button
+//! that follows the fields. In a field of several lines Ctrl+Enter does so.
 //!
-//! Fields and buttons are drawn one after the other, and leave notes for those that follow in egui's memory: one note
-//! of each type, under `Id::NULL`.
+//! Fields and buttons are drawn one after the other, and leave notes for those that follow in
+//! egui's memory: one note of each type, under `Id::NULL`.
 
 use std::{fmt::Debug, hash::Hash};
 
@@ -10,7 +10,8 @@ use egui::{Event, Id, Key, LayerId, Modifiers, Response, Ui};
 
 use crate::theme;
 
-/// Number of a drawing pass. Notes about the form are valid only in the pass in which they were made.
+/// Number of a drawing pass. Notes about the form are valid only in the pass in which they were
+/// made.
 type PassNumber = u64;
 
 /// The last Enter that submits a form.
@@ -33,7 +34,8 @@ struct ChangedText {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct FocusNext(PassNumber);
 
-/// A form has appeared in this pass. Its first field gets the focus only if it is visible without scrolling.
+/// A form has appeared in this pass. Its first field gets the focus only if it is visible without
+/// scrolling.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct NewForm(PassNumber);
 
@@ -43,7 +45,8 @@ fn pass(ui: &Ui) -> PassNumber {
 
 /// Begins the form called `name`, and returns whether it has just appeared.
 ///
-/// If so, its first field gets the focus. Enter presses its primary button even if nothing has the focus.
+/// If so, its first field gets the focus. Enter presses its primary button even if nothing has the
+/// focus.
 pub fn begin(ui: &Ui, name: impl Hash + Debug) -> bool {
     // The first pass of a dialog only measures its content.
     if ui.is_sizing_pass() {
@@ -71,7 +74,8 @@ pub fn begin(ui: &Ui, name: impl Hash + Debug) -> bool {
     appeared
 }
 
-/// Begins a form as [`begin`] does, for a page that scrolls to it. Its first field gets the focus even out of sight.
+/// Begins a form as [`begin`] does, for a page that scrolls to it. Its first field gets the focus
+/// even out of sight.
 pub fn begin_anywhere(ui: &Ui, name: impl Hash + Debug) -> bool {
     let appeared = begin(ui, name);
     ui.data_mut(|it| it.remove::<NewForm>(Id::NULL));
@@ -89,8 +93,8 @@ pub(super) fn is_next_focused(ui: &Ui) -> bool {
     ui.is_enabled() && ui.data(|it| it.get_temp(Id::NULL)) == Some(FocusNext(pass(ui)))
 }
 
-/// Consumes the focus request, and returns whether the next field gets the focus. In a form that has just appeared, a
-/// field that is scrolled out of view doesn't get it.
+/// Consumes the focus request, and returns whether the next field gets the focus. In a form that
+/// has just appeared, a field that is scrolled out of view doesn't get it.
 pub(super) fn takes_focus(ui: &Ui) -> bool {
     let wanted = is_next_focused(ui);
     if wanted {
@@ -114,7 +118,8 @@ pub(super) fn track_field(ui: &Ui, field: &Response) {
     if field.changed() {
         note_change(ui);
     }
-    // Enter takes the focus from a field of one line. A field of several lines keeps it, and needs Ctrl+Enter.
+    // Enter takes the focus from a field of one line. A field of several lines keeps it, and needs
+    // Ctrl+Enter.
     let lost_focus = field.lost_focus();
     let has_focus = field.has_focus();
     let is_ending = |event: &Event| {
@@ -172,7 +177,8 @@ fn take_enter(ui: &Ui) -> Option<SubmittingEnter> {
     Some(entered)
 }
 
-/// Returns whether Enter ended the input in `field` in this pass. If so, the Enter is consumed and presses no button.
+/// Returns whether Enter ended the input in `field` in this pass. If so, the Enter is consumed and
+/// presses no button.
 pub fn is_entered(ui: &Ui, field: &Response) -> bool {
     let entered = ui.data(|it| it.get_temp::<SubmittingEnter>(Id::NULL));
     let is_this_field = entered.is_some_and(|it| it.field == Some(field.id) && it.pass == pass(ui));

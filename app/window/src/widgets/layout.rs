@@ -37,12 +37,14 @@ pub struct PageHead<'a> {
     pub subtitle: &'a str,
 }
 
-/// Returns whether the window has so little height that pages have to save space. Very large text has the same effect.
+/// Returns whether the window has so little height that pages have to save space. Very large text
+/// has the same effect.
 pub fn has_little_height(ui: &Ui) -> bool {
     ui.ctx().content_rect().height() < 500.0
 }
 
-/// A scrolling column at the content edge, at most `width` wide. It doesn't move when the scroll bar appears.
+/// A scrolling column at the content edge, at most `width` wide. It doesn't move when the scroll
+/// bar appears.
 pub fn column<R>(ui: &mut Ui, width: f32, content: impl FnOnce(&mut Ui) -> R) -> R {
     indented_column(ui, width, 0.0, content)
 }
@@ -80,7 +82,8 @@ pub fn indented_column<R>(
         .inner
 }
 
-/// Scrolls the area around `ui`, of which `height` is visible, with the keys that no widget has used.
+/// Scrolls the area around `ui`, of which `height` is visible, with the keys that no widget has
+/// used.
 pub fn scroll_by_keys(ui: &Ui, height: f32) {
     if ui.ctx().text_edit_focused() || dialog::is_any_open(ui.ctx()) {
         return;
@@ -141,7 +144,8 @@ pub fn title_with_controls(ui: &mut Ui, title: &str, controls: impl FnOnce(&mut 
     }
 }
 
-/// Puts `controls` at the right end of a row, and returns their width. Tab visits them from left to right.
+/// Puts `controls` at the right end of a row, and returns their width. Tab visits them from left to
+/// right.
 #[track_caller]
 pub fn at_right(ui: &mut Ui, controls: impl FnOnce(&mut Ui)) -> f32 {
     // The width is remembered for each place in the code and on the page.
@@ -168,7 +172,8 @@ pub fn at_right(ui: &mut Ui, controls: impl FnOnce(&mut Ui)) -> f32 {
 /// Height of a [`with_footer`] footer of one row.
 pub const FOOTER: f32 = theme::FIELD + 2.0 * theme::M;
 
-/// Draws `content` above a footer that doesn't scroll. The footer is a row, and follows the content in the order of Tab.
+/// Draws `content` above a footer that doesn't scroll. The footer is a row, and follows the content
+/// in the order of Tab.
 pub fn with_footer<S>(
     ui: &mut Ui,
     shared: &mut S,
@@ -278,7 +283,8 @@ pub fn area_button(ui: &Ui, rect: egui::Rect, name: &str) -> Response {
     response.on_hover_cursor(egui::CursorIcon::PointingHand)
 }
 
-/// A row of a list that acts as a button. `name` describes the action; a right click offers to copy it.
+/// A row of a list that acts as a button. `name` describes the action; a right click offers to copy
+/// it.
 pub fn row_button(
     ui: &mut Ui,
     name: &str,
@@ -343,7 +349,8 @@ pub fn rule(ui: &mut Ui) {
     ui.painter().rect_filled(rect, 0.0, colors.line);
 }
 
-/// A page without content: an icon, a sentence, and a button for the next step. Returns whether it was pressed.
+/// A page without content: an icon, a sentence, and a button for the next step. Returns whether it
+/// was pressed.
 pub fn empty(ui: &mut Ui, icon: Icon, sentence: &str, next: Option<&str>) -> bool {
     let colors = theme::colors(ui);
     ui.vertical_centered(|ui| {
@@ -402,9 +409,11 @@ pub fn row_with_controls<R>(
     });
 }
 
-/// Draws `content` so that its widgets keep their focus and open menus when something appears above them.
+/// Draws `content` so that its widgets keep their focus and open menus when something appears above
+/// them.
 ///
-/// `key` has to be unique on the page. With [`Ui::push_id`], ids also depend on the number of earlier widgets.
+/// `key` has to be unique on the page. With [`Ui::push_id`], ids also depend on the number of
+/// earlier widgets.
 pub fn keyed<R>(
     ui: &mut Ui,
     key: impl egui::AsIdSalt,

@@ -18,8 +18,8 @@ pub fn badge(ui: &mut Ui, number: &str, name: &str) {
 
 /// A level as a small coloured square, for tables and heat maps.
 ///
-/// `step` is the index of the level and the number of levels; without it the square is empty. `text` is drawn on the
-/// square, `name` is for screen readers and the tooltip.
+/// `step` is the index of the level and the number of levels; without it the square is empty.
+/// `text` is drawn on the square, `name` is for screen readers and the tooltip.
 pub fn cell(
     ui: &mut Ui,
     size: Vec2,
@@ -69,8 +69,8 @@ pub fn rise(ui: &mut Ui, from: &str, to: &str, name: &str) {
     response.widget_info(|| WidgetInfo::labeled(Role::Label, true, name));
 }
 
-/// A bar over the `chosen` positions, on a scale with a tick for each of its `levels`. `name` is for screen readers and the
-/// tooltip.
+/// A bar over the `chosen` positions, on a scale with a tick for each of its `levels`. `name` is
+/// for screen readers and the tooltip.
 pub fn range(ui: &mut Ui, size: Vec2, chosen: RangeInclusive<usize>, levels: usize, name: &str) {
     const RADIUS: f32 = 4.0;
     let colors = theme::colors(ui);

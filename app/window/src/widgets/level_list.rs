@@ -1,4 +1,5 @@
-//! The list in which a level is chosen, on every page and in every dialog. It can show who chose each level, and why.
+//! The list in which a level is chosen, on every page and in every dialog. It can show who chose
+//! each level, and why.
 //!
 //! All levels should be visible at once, so the list shows as much text as its height allows.
 
@@ -127,7 +128,8 @@ fn stack_width(people: usize) -> f32 {
     f32::from(places) * (AVATAR + 2.0)
 }
 
-/// Draws the levels, lowest first, within `max_height` if they can fit. Returns the one that was pressed.
+/// Draws the levels, lowest first, within `max_height` if they can fit. Returns the one that was
+/// pressed.
 pub fn show(
     ui: &mut Ui,
     levels: &[ListedLevel<'_>],
@@ -206,7 +208,8 @@ fn draw_level(
         WidgetInfo::selected(Role::RadioButton, ui.is_enabled(), on, parts.join(" · "))
     });
     let tooltip = people.join("\n");
-    // The tooltip has the names and all words. It covers the next level, so it appears only on people and cut words.
+    // The tooltip has the names and all words. It covers the next level, so it appears only on
+    // people and cut words.
     let is_asked_for = response.hover_pos().is_some_and(|it| {
         if it.y < middle + layout.head_height() / 2.0 {
             return it.x > rect.right() - theme::S - stack_width(layout.others.len());

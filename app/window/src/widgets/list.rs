@@ -14,7 +14,8 @@ pub fn entry(ui: &mut Ui, name: &str, icon: Icon, lines: impl FnOnce(&mut Ui)) -
     })
 }
 
-/// Draws the first `max` of `items`, and a button that shows the others. `name` tells the lists of a page apart.
+/// Draws the first `max` of `items`, and a button that shows the others. `name` tells the lists of
+/// a page apart.
 pub fn shortened<T>(
     ui: &mut Ui,
     name: &str,

@@ -1,7 +1,7 @@
 //! The cells of an imported table, with a list above each column. Only visible cells are drawn.
 //!
-//! The lists, the headings and the column that names the rows stay in view. Tab visits one list and then the cells, however many
-//! columns there are, and the arrow keys move a cursor.
+//! The lists, the headings and the column that names the rows stay in view. Tab visits one list and
+//! then the cells, however many columns there are, and the arrow keys move a cursor.
 
 use egui::{
     Color32, Id, Key, Pos2, Rangef, Rect, Response, Role, ScrollArea, Sense, Stroke, StrokeKind,
@@ -200,7 +200,8 @@ fn measure(ui: &Ui, rows: &[MappedRow], column: usize, list: &Selector) -> f32 {
     widest.min(most).max(selector::width(ui, list)).ceil() + theme::XL
 }
 
-/// Puts columns side by side. They grow to fill `room`, or shrink up to halfway to `least` if they then fit.
+/// Puts columns side by side. They grow to fill `room`, or shrink up to halfway to `least` if they
+/// then fit.
 fn spread(widths: &[f32], least: &[f32], room: f32) -> Vec<Rangef> {
     let total: f32 = widths.iter().sum();
     let shrink = (total - room) / (total - least.iter().sum::<f32>()).max(1.0);

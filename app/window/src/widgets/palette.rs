@@ -18,7 +18,8 @@ pub struct PaletteEntry<'a> {
     pub hint: &'a str,
     /// Reason why the entry is disabled, if it is.
     pub why_not: Option<&'a str>,
-    /// Whether the entry is a command. Commands also match fuzzily: by some of their letters in the right order.
+    /// Whether the entry is a command. Commands also match fuzzily: by some of their letters in the
+    /// right order.
     pub is_command: bool,
 }
 
@@ -49,7 +50,8 @@ pub fn show(ui: &mut Ui, state: &mut PaletteInput, entries: &[PaletteEntry<'_>])
         let hint = tr!("widgets-palette-hint");
         let query = field::bare(ui, name, hint, width, &mut state.query);
         query.request_focus();
-        // Enter may arrive in the same frame as the last letters. It chooses from the results of the whole text.
+        // Enter may arrive in the same frame as the last letters. It chooses from the results of
+        // the whole text.
         let found = if query.changed() { search(&state.query) } else { found };
         if query.changed() {
             state.selected = 0;
@@ -125,8 +127,8 @@ fn draw_entry(ui: &mut Ui, entry: &PaletteEntry<'_>, selected: ToggleState) -> R
     response
 }
 
-/// Returns the indices of the entries that `query` finds, best first. `MatchRank` defines the order; equally good
-/// entries stay in their original order.
+/// Returns the indices of the entries that `query` finds, best first. `MatchRank` defines the
+/// order; equally good entries stay in their original order.
 pub fn search(query: &str, entries: &[PaletteEntry<'_>]) -> Vec<usize> {
     let words: Vec<String> = query.split_whitespace().map(str::to_lowercase).collect();
     let letters: Vec<char> = words.iter().flat_map(|it| it.chars()).collect();
@@ -143,7 +145,8 @@ pub fn search(query: &str, entries: &[PaletteEntry<'_>]) -> Vec<usize> {
         .collect()
 }
 
-/// Rank of an entry in the results: the smallest is the best. Earlier fields count more than later ones.
+/// Rank of an entry in the results: the smallest is the best. Earlier fields count more than later
+/// ones.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct MatchRank {
     kind: MatchKind,
@@ -205,8 +208,8 @@ fn match_word(word: &str, text: &str) -> Option<MatchKind> {
 /// Extra distance of a letter that neither begins a word nor follows the letter found before it.
 const GAP_DISTANCE: usize = 40;
 
-/// Returns the distance between `title` and the typed letters: 0 is the best. `None` if `title` doesn't have all of
-/// them in this order.
+/// Returns the distance between `title` and the typed letters: 0 is the best. `None` if `title`
+/// doesn't have all of them in this order.
 fn letter_distance(letters: &[char], title: &str) -> Option<usize> {
     let mut wanted = letters.iter().peekable();
     let mut distance = 0;

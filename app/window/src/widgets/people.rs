@@ -36,7 +36,8 @@ pub fn initials(name: &str) -> String {
     first.into_iter().chain(last).flat_map(char::to_uppercase).collect()
 }
 
-/// A row about one person: the circle, the name with `subtitle` below it, and the widgets `at_right`.
+/// A row about one person: the circle, the name with `subtitle` below it, and the widgets
+/// `at_right`.
 pub fn row(ui: &mut Ui, person: PersonBadge<'_>, subtitle: &str, at_right: impl FnOnce(&mut Ui)) {
     ui.horizontal(|ui| {
         avatar(ui, person, 26.0);

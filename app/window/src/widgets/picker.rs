@@ -1,4 +1,5 @@
-//! Widgets for choosing: a row of options, entries of a drop-down list, and chips that are on or off.
+//! Widgets for choosing: a row of options, entries of a drop-down list, and chips that are on or
+//! off.
 
 use std::{fmt::Debug, hash::Hash};
 
@@ -92,7 +93,8 @@ pub fn flat_option_width(ui: &Ui, text: &str) -> f32 {
     2.0f32.mul_add(theme::S, paint::line(ui, text, egui::TextStyle::Small, f32::INFINITY).size().x)
 }
 
-/// One of several options in the row of a table. It has no frame until it is chosen. Screen readers say `name`.
+/// One of several options in the row of a table. It has no frame until it is chosen. Screen readers
+/// say `name`.
 pub fn flat_option(ui: &mut Ui, text: &str, name: &str, on: impl Into<ToggleState>) -> Response {
     let colors = theme::colors(ui);
     let is_on = on.into().is_on();
@@ -113,8 +115,8 @@ pub fn flat_option(ui: &mut Ui, text: &str, name: &str, on: impl Into<ToggleStat
     response.on_hover_cursor(egui::CursorIcon::PointingHand)
 }
 
-/// The egui pass in which an entry of a drop-down list was chosen with the keyboard. It is stored in egui's memory
-/// under `Id::NULL`.
+/// The egui pass in which an entry of a drop-down list was chosen with the keyboard. It is stored
+/// in egui's memory under `Id::NULL`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct ChosenByKey(u64);
 
@@ -147,7 +149,8 @@ pub fn value_entry<T: PartialEq>(ui: &mut Ui, current: &mut T, value: T, text: &
     entry
 }
 
-/// Sets the accessible name of a drop-down list in a form. The list keeps the focus after a choice with the keyboard.
+/// Sets the accessible name of a drop-down list in a form. The list keeps the focus after a choice
+/// with the keyboard.
 pub fn finish_form_list(ui: &Ui, list: Response, name: &str) {
     if is_chosen_by_key(ui) {
         list.request_focus();
@@ -172,7 +175,8 @@ pub fn chip_width(ui: &Ui, icon: Option<Icon>, text: &str, key: &str) -> f32 {
     2.0f32.mul_add(10.0, icon_width + text_width + key_width)
 }
 
-/// A small button that is on or off, such as a filter or “don’t know”. `key` names its keyboard shortcut.
+/// A small button that is on or off, such as a filter or “don’t know”. `key` names its keyboard
+/// shortcut.
 pub fn chip(
     ui: &mut Ui,
     icon: Option<Icon>,
@@ -209,7 +213,8 @@ pub fn chip(
     response.on_hover_cursor(egui::CursorIcon::PointingHand)
 }
 
-/// A [`segmented`] row of values with their labels, which sets `current`. Returns whether one was pressed.
+/// A [`segmented`] row of values with their labels, which sets `current`. Returns whether one was
+/// pressed.
 pub fn one_of<'a, T: PartialEq>(
     ui: &mut Ui,
     name: &str,
@@ -291,7 +296,8 @@ pub fn option(ui: &mut Ui, title: &str, about: &str, on: impl Into<ToggleState>)
     })
 }
 
-/// A switch with an icon, a title and `lines` below it. Returns whether it was pressed. `why_not` disables it.
+/// A switch with an icon, a title and `lines` below it. Returns whether it was pressed. `why_not`
+/// disables it.
 pub fn switch_row(ui: &mut Ui, head: &SwitchHead<'_>, lines: impl FnOnce(&mut Ui)) -> bool {
     let colors = theme::colors(ui);
     let size = Vec2::new(40.0, 24.0);

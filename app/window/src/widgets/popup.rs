@@ -10,7 +10,8 @@ use crate::theme::{self, icon};
 /// Size of the arrow behind a value, in points.
 const ARROW_SIZE: f32 = 13.0;
 
-/// A value that looks like text, with an arrow that offers to change it. Screen readers say `name` and the value.
+/// A value that looks like text, with an arrow that offers to change it. Screen readers say `name`
+/// and the value.
 pub fn value_button(ui: &mut Ui, name: &str, value: &str) -> Response {
     let colors = theme::colors(ui);
     let room = ui.available_width() - ARROW_SIZE - theme::XS;
@@ -32,7 +33,8 @@ pub fn value_button(ui: &mut Ui, name: &str, value: &str) -> Response {
     if is_cut { response.on_hover_text(value) } else { response }
 }
 
-/// Draws the menu of `button` while it is open. It stays open until an entry closes it, or the user clicks beside it.
+/// Draws the menu of `button` while it is open. It stays open until an entry closes it, or the user
+/// clicks beside it.
 pub fn show(button: &Response, content: impl FnOnce(&mut Ui)) {
     Popup::menu(button).close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
         ui.style_mut().wrap_mode = Some(egui::TextWrapMode::Extend);

@@ -6,7 +6,8 @@ use muster_core::text::i18n::tr;
 use super::paint;
 use crate::theme;
 
-/// A progress bar with the numbers `done / total` beside it. `name` is for screen readers and the tooltip.
+/// A progress bar with the numbers `done / total` beside it. `name` is for screen readers and the
+/// tooltip.
 pub fn bar(ui: &mut Ui, name: &str, done: usize, total: usize) -> Response {
     let colors = theme::colors(ui);
     let figures = format!("{done} / {total}");
@@ -26,7 +27,8 @@ pub fn bar(ui: &mut Ui, name: &str, done: usize, total: usize) -> Response {
     describe_bar(response, name, done, total)
 }
 
-/// A bar for a table's cell, with `figures` beside it; only the figures if the cell is narrow. Screen readers skip it.
+/// A bar for a table's cell, with `figures` beside it; only the figures if the cell is narrow.
+/// Screen readers skip it.
 pub fn in_cell(ui: &mut Ui, figures: &str, done: usize, total: usize, ink: egui::Color32) {
     let galley = paint::line(ui, figures, TextStyle::Small, f32::INFINITY);
     let (_, rect) = ui.allocate_space(Vec2::new(ui.available_width(), 6.0));
@@ -39,7 +41,8 @@ pub fn in_cell(ui: &mut Ui, figures: &str, done: usize, total: usize, ink: egui:
     paint::start_at(ui.painter(), start, galley, theme::colors(ui).muted);
 }
 
-/// A thin progress bar along the lower edge of `above`. `name` is for screen readers and the tooltip.
+/// A thin progress bar along the lower edge of `above`. `name` is for screen readers and the
+/// tooltip.
 pub fn below(ui: &Ui, above: egui::Rect, name: &str, done: usize, total: usize) -> Response {
     let colors = theme::colors(ui);
     let track = above.with_min_y(above.bottom() - 3.0);

@@ -47,7 +47,8 @@ pub fn width(ui: &Ui, selector: &Selector) -> f32 {
     paint::line(ui, &selector.shown, theme::caption(), MAX_TEXT_WIDTH).size().x.ceil() + PADDING
 }
 
-/// Draws `label` and the list in a wrapping row, which doesn't break between them. Returns the user's choice.
+/// Draws `label` and the list in a wrapping row, which doesn't break between them. Returns the
+/// user's choice.
 pub fn labelled<'a>(ui: &mut Ui, label: &str, selector: &'a Selector) -> Option<&'a TableChoice> {
     let galley = paint::line(ui, label, egui::TextStyle::Body, ui.max_rect().width() / 2.0);
     let size = Vec2::new(galley.size().x + theme::S + width(ui, selector), HEIGHT);
@@ -102,8 +103,8 @@ pub fn button(ui: &mut Ui, name: &str, selector: &Selector, place: SelectorPlace
     if is_cut { response.on_hover_text(&selector.shown) } else { response }
 }
 
-/// Draws the options below `button` while they are open, and returns the user's choice. If a key closes them, the
-/// button gets the focus back.
+/// Draws the options below `button` while they are open, and returns the user's choice. If a key
+/// closes them, the button gets the focus back.
 pub fn list<'a>(button: &Response, selector: &'a Selector) -> Option<&'a TableChoice> {
     let ctx = &button.ctx;
     let mut chosen = None;

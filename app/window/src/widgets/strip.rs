@@ -17,7 +17,8 @@ pub struct StripDot<'a> {
     pub level: usize,
 }
 
-/// A strip plot with a column for each of the level `numbers`. `name` describes it for screen readers and in the tooltip.
+/// A strip plot with a column for each of the level `numbers`. `name` describes it for screen
+/// readers and in the tooltip.
 pub fn row(ui: &mut Ui, name: &str, dots: &[StripDot<'_>], numbers: &[usize]) -> Response {
     let colors = theme::colors(ui);
     let levels = numbers.len().max(1);

@@ -1,7 +1,7 @@
 //! Tables: their rows, and column headings that sort them.
 //!
-//! The first click on a heading lists the lowest values first, the second click the highest. The third click restores
-//! the order that the page itself gives the rows.
+//! The first click on a heading lists the lowest values first, the second click the highest. The
+//! third click restores the order that the page itself gives the rows.
 
 use std::cmp::Reverse;
 
@@ -49,7 +49,8 @@ impl TableRow<'_> {
     }
 }
 
-/// Draws a row of a table: one cell for each of `widths`, aligned at the top, with some space after each.
+/// Draws a row of a table: one cell for each of `widths`, aligned at the top, with some space after
+/// each.
 pub fn row(ui: &mut Ui, widths: &[f32], cells: impl FnOnce(&mut TableRow<'_>)) {
     let row = ui.horizontal_top(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
@@ -82,7 +83,8 @@ pub fn set_role(part: &Response, role: Role) {
     part.ctx.accesskit_node_builder(part.id, |it| it.set_role(role));
 }
 
-/// Size of the arrow beside the title of a heading, in points. It fits into the gap between two columns.
+/// Size of the arrow beside the title of a heading, in points. It fits into the gap between two
+/// columns.
 const ARROW_SIZE: f32 = 11.0;
 
 /// Order of the rows of a table whose columns are named by `C`.
@@ -106,8 +108,8 @@ impl<C: Copy + PartialEq> RowOrder<C> {
         }
     }
 
-    /// Sorts `rows` by the value that `key` returns for each of them. Rows without a value come last in both
-    /// directions.
+    /// Sorts `rows` by the value that `key` returns for each of them. Rows without a value come
+    /// last in both directions.
     pub fn sort_by_key<T, K: Ord>(self, rows: &mut [T], key: impl Fn(&T) -> Option<K>) {
         match self {
             Self::Unsorted => {}
@@ -132,8 +134,8 @@ impl<C: Copy + PartialEq> RowOrder<C> {
     }
 }
 
-/// Draws the heading of `column`. A click changes `order`; an arrow shows the direction while the rows are sorted by
-/// it.
+/// Draws the heading of `column`. A click changes `order`; an arrow shows the direction while the
+/// rows are sorted by it.
 pub fn heading<C: Copy + PartialEq>(ui: &mut Ui, order: &mut RowOrder<C>, column: C, title: &str) {
     let colors = theme::colors(ui);
     let direction = match *order {

@@ -19,7 +19,8 @@ pub(super) enum FieldKind {
     Secret,
 }
 
-/// The field that had the focus last, with its selection. It is stored in egui's memory under `Id::NULL`.
+/// The field that had the focus last, with its selection. It is stored in egui's memory under
+/// `Id::NULL`.
 #[derive(Debug, Clone, Copy)]
 struct LastSelection(Id, Option<CCursorRange>);
 
@@ -42,7 +43,8 @@ pub(super) fn add(
     focus::track_typing(field, value)
 }
 
-/// Draws the menu while it is open. The field keeps its focus and selection meanwhile, so that a cell isn't left.
+/// Draws the menu while it is open. The field keeps its focus and selection meanwhile, so that a
+/// cell isn't left.
 fn offer_menu(field: &Response, kind: FieldKind, value: &str) {
     let ctx = &field.ctx;
     let is_open = field.context_menu_opened();

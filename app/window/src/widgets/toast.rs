@@ -1,6 +1,7 @@
 //! Draws short messages in a bar at the bottom of the page.
 //!
-//! The page makes room for the bar, so a message covers no control. A footer stays where it is, below the bar.
+//! The page makes room for the bar, so a message covers no control. A footer stays where it is,
+//! below the bar.
 
 use egui::{Align2, Area, Frame, Id, Margin, Order, Rect, Role, Ui, WidgetInfo};
 use muster_core::text::i18n::tr;

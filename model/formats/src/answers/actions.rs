@@ -1,7 +1,8 @@
-//! The actions of a table: beside its ratings, in the plan of another tool, or in Muster's own export.
+//! The actions of a table: beside its ratings, in the plan of another tool, or in Muster's own
+//! export.
 //!
-//! A missing column changes nothing. Words that don't fit their field are kept for the description, except in a row with
-//! the id of an action, where they are typos.
+//! A missing column changes nothing. Words that don't fit their field are kept for the description,
+//! except in a row with the id of an action, where they are typos.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -145,8 +146,8 @@ impl AnswerTable {
         headings.retain(|&(_, heading)| {
             words(heading).nth(MAX_HEADING_WORDS).is_none() && !heading.starts_with('[')
         });
-        // “Remediation owner” comes before “Owner”, and “Description” before “Project description”. A name is only the
-        // title if nothing else is.
+        // “Remediation owner” comes before “Owner”, and “Description” before “Project description”.
+        // A name is only the title if nothing else is.
         let all = headings.clone();
         headings.sort_by_cached_key(|&(column, heading)| {
             let is_qualified = all.iter().any(|&(other, exact)| {
@@ -213,7 +214,8 @@ impl AnswerTable {
                 .iter()
                 .position(|it| it != "node" && has_word(it, WORDS.action_subject));
             let is_work = match subject {
-                // A list of requirements begins with them. A plan names those that its dated work covers.
+                // A list of requirements begins with them. A plan names those that its dated work
+                // covers.
                 Some(subject) => has_dates && title < subject,
                 // Any list has names.
                 None if is_one_of(self.heading(title), WORDS.vague_action_title) => has_dates,
@@ -231,7 +233,8 @@ impl AnswerTable {
             && !self.cells(column).any(|it| has_word(it, WORDS.not_progress))
     }
 
-    /// Returns whether `column` tells the progress of the actions in `title`, rather than that of the questions.
+    /// Returns whether `column` tells the progress of the actions in `title`, rather than that of
+    /// the questions.
     fn is_status_of(&self, column: usize, title: usize) -> bool {
         let filled = self.rows.iter().filter(|(_, row)| !row.cell(column).trim().is_empty());
         column > title
@@ -282,7 +285,8 @@ impl TableReader<'_> {
         columns
     }
 
-    /// Returns the questions or the group that a cell names. An id of an earlier edition names none.
+    /// Returns the questions or the group that a cell names. An id of an earlier edition names
+    /// none.
     fn find_subjects(&self, cell: &str) -> Vec<NodeId> {
         let names = self.questions.find_list(cell).unwrap_or_else(|| vec![cell.to_owned()]);
         let found =
@@ -380,7 +384,8 @@ impl EntryReader<'_> {
         Some(format!("“{}” {problem}", cell_values::shorten_cell(text)))
     }
 
-    /// Reads all fields but status and question. Returns `None` for a row with neither id nor title.
+    /// Reads all fields but status and question. Returns `None` for a row with neither id nor
+    /// title.
     fn read_action(
         &self,
         row: &TableRow,

@@ -1,4 +1,5 @@
-//! The answer in one cell. Muster's own sheets and the tables of other tools are both read with these rules.
+//! The answer in one cell. Muster's own sheets and the tables of other tools are both read with
+//! these rules.
 
 use muster_scoring::{
     answer::AnswerValue,
@@ -26,7 +27,8 @@ pub(super) struct AnswerCell {
 }
 
 impl AnswerCell {
-    /// Reads the `text` of a cell. A remark after the answer, as in “Defined – since May”, goes above the row's `note`.
+    /// Reads the `text` of a cell. A remark after the answer, as in “Defined – since May”, goes
+    /// above the row's `note`.
     pub(super) fn new(scale: Option<&Scale>, text: &str, note: &str) -> Self {
         match scale.and_then(|it| levels::split_remark(it, text)) {
             Some((words, remark)) => Self {
@@ -37,8 +39,8 @@ impl AnswerCell {
         }
     }
 
-    /// Returns the answer to `question`, given the meaning of the words; [`LevelChoice::LeaveOut`] if they have none.
-    /// The note of “not applicable” becomes its reason, and is then empty.
+    /// Returns the answer to `question`, given the meaning of the words; [`LevelChoice::LeaveOut`]
+    /// if they have none. The note of “not applicable” becomes its reason, and is then empty.
     pub(super) fn take_value(
         &mut self,
         framework: &Framework,

@@ -11,11 +11,13 @@ use super::{
 };
 use crate::table::{TableRow, vocabulary::WORDS};
 
-/// Most distinct values in a column of levels. Some tools word the levels of each question differently.
+/// Most distinct values in a column of levels. Some tools word the levels of each question
+/// differently.
 const MAX_VALUES: usize = 200;
 /// Most distinct values if none of them is known. More are descriptions.
 const MAX_WORDS: usize = 12;
-/// Most ways in which a column says whether a question applies. More name the things that it applies to.
+/// Most ways in which a column says whether a question applies. More name the things that it
+/// applies to.
 const MAX_CHOICES: usize = 6;
 /// Longest level in bytes.
 const MAX_LEVEL_TEXT: usize = 160;
@@ -48,7 +50,8 @@ pub(super) fn may_name_answer(heading: &str) -> bool {
     heading_rank(heading).is_some()
 }
 
-/// Returns whether a heading names the answer that counts as good, rather than the one that was given.
+/// Returns whether a heading names the answer that counts as good, rather than the one that was
+/// given.
 pub(super) fn names_expected_answer(heading: &str) -> bool {
     words(heading).nth(3).is_none()
         && has_word(heading, WORDS.expected)
@@ -60,8 +63,8 @@ pub(super) fn names_ids(heading: &str) -> bool {
     words(heading).nth(3).is_none() && has_word(heading, WORDS.id)
 }
 
-/// Returns the answer that excludes a question, if a heading asks whether it applies, as in a statement of
-/// applicability: no below “Applicable”, yes below “Excluded”.
+/// Returns the answer that excludes a question, if a heading asks whether it applies, as in a
+/// statement of applicability: no below “Applicable”, yes below “Excluded”.
 pub(super) fn excluding_answer(heading: &str) -> Option<bool> {
     let is_plain = words(heading).nth(4).is_none() && !has_word(heading, WORDS.not_applicability);
     if is_plain && has_word(heading, WORDS.applicable) {
@@ -100,15 +103,16 @@ impl AnswerTable {
         })
     }
 
-    /// Returns whether the heading of `column` is that of `other` with further words, as “Project description” is beside
-    /// “Description”. The exact heading is then the one that is meant.
+    /// Returns whether the heading of `column` is that of `other` with further words, as “Project
+    /// description” is beside “Description”. The exact heading is then the one that is meant.
     pub(super) fn qualifies(&self, column: usize, other: usize) -> bool {
         let [own, exact] = [column, other]
             .map(|it| words(without_legend(self.heading(it))).collect::<BTreeSet<_>>());
         !exact.is_empty() && exact.len() < own.len() && exact.is_subset(&own)
     }
 
-    /// Returns the part of a heading that may name a person: “Ben” of “Ben’s level” and of “Comment (Ben)”.
+    /// Returns the part of a heading that may name a person: “Ben” of “Ben’s level” and of “Comment
+    /// (Ben)”.
     pub fn person_in_heading(&self, column: usize) -> String {
         let parts = self.heading(column).split([' ', '(', ')', ':', '_']);
         let parts = parts.map(|it| it.trim_end_matches("'s").trim_end_matches("’s"));
@@ -122,8 +126,8 @@ impl AnswerTable {
         parts.filter(is_name).collect::<Vec<_>>().join(" ")
     }
 
-    /// Returns the column that is to `new` as `column` is to `old`, whose headings differ in one word. From “Q1 Score” to
-    /// “Q2 Score”, the counterpart of “Q1 Target” is “Q2 Target”.
+    /// Returns the column that is to `new` as `column` is to `old`, whose headings differ in one
+    /// word. From “Q1 Score” to “Q2 Score”, the counterpart of “Q1 Target” is “Q2 Target”.
     pub fn find_counterpart(&self, column: usize, old: usize, new: usize) -> Option<usize> {
         let pairs = words(self.heading(old)).zip(words(self.heading(new)));
         let differences: Vec<(String, String)> =
@@ -165,7 +169,8 @@ impl TableReader<'_> {
         TableMapping { layout, columns, ..TableMapping::default() }
     }
 
-    /// Returns the fixed mapping of Muster's report. Its scores are the numbers of the levels, or lie between them.
+    /// Returns the fixed mapping of Muster's report. Its scores are the numbers of the levels, or
+    /// lie between them.
     fn map_report(&self, layout: TableLayout) -> TableMapping {
         let scale = MainScale::new(self.framework)
             .scale
@@ -266,7 +271,8 @@ impl<'a> ColumnProposer<'a> {
         for (column, it) in self.table.action_columns(TableKind::Ratings) {
             self.meanings.entry(column).or_insert(ColumnMeaning::Action(it));
         }
-        // A table for several dates has a group of columns for each, so those after the level come first.
+        // A table for several dates has a group of columns for each, so those after the level come
+        // first.
         let level = self
             .meanings
             .iter()
@@ -306,7 +312,8 @@ impl<'a> ColumnProposer<'a> {
         self.meanings
     }
 
-    /// Gives `meaning`, unless a column has it, to the first filled column from `start` on that `fits`.
+    /// Gives `meaning`, unless a column has it, to the first filled column from `start` on that
+    /// `fits`.
     fn assign(
         &mut self,
         meaning: ColumnMeaning,
@@ -356,8 +363,8 @@ impl<'a> ColumnProposer<'a> {
         if named.iter().any(|(_, person)| self.reader.knows(person)) { named } else { Vec::new() }
     }
 
-    /// Gives a column of notes to the person whom its heading names. If several name none, each is that of its left
-    /// neighbour. A single such column may be anyone's.
+    /// Gives a column of notes to the person whom its heading names. If several name none, each is
+    /// that of its left neighbour. A single such column may be anyone's.
     fn assign_notes_of_people(&mut self) {
         let notes = self.unused().filter(|it| {
             note_words().iter().take(2).any(|list| is_about(self.table.heading(*it), list))
@@ -391,7 +398,8 @@ impl<'a> ColumnProposer<'a> {
         }
     }
 
-    /// Returns whether questions are repeated with different cells in `column`, and these cells with other questions.
+    /// Returns whether questions are repeated with different cells in `column`, and these cells
+    /// with other questions.
     fn tells_rows_apart(&self, column: usize) -> bool {
         let pairs: BTreeSet<_> = self
             .rows
@@ -490,11 +498,13 @@ impl<'a> ColumnProposer<'a> {
         may_be_levels.then_some(fit)
     }
 
-    /// Returns whether `column` has the answers rather than `other`, however well the cells of that fit.
+    /// Returns whether `column` has the answers rather than `other`, however well the cells of that
+    /// fit.
     fn outranks(&self, column: usize, other: usize) -> bool {
         let [rank, other_rank] = [column, other].map(|it| heading_rank(self.table.heading(it)));
         let [count, other_count] = [column, other].map(|it| self.cells(it).count());
-        // A column that is mostly empty doesn't replace a full one, and “Level” may be that of the question.
+        // A column that is mostly empty doesn't replace a full one, and “Level” may be that of the
+        // question.
         if count.saturating_mul(2) < other_count || rank <= Some(1) {
             return false;
         }
@@ -533,18 +543,21 @@ fn is_about(heading: &str, list: &str) -> bool {
         && !names_expected_answer(heading)
 }
 
-/// Returns whether a vague heading is one of the respondent's remarks, not of instructions or levels.
+/// Returns whether a vague heading is one of the respondent's remarks, not of instructions or
+/// levels.
 fn is_remark(heading: &str) -> bool {
     heading_rank(heading) < Some(2) && !has_word(heading, WORDS.not_remark)
 }
 
-/// Removes a legend such as “(3 = Risk informed)”, which says nothing about the purpose of a column.
+/// Removes a legend such as “(3 = Risk informed)”, which says nothing about the purpose of a
+/// column.
 fn without_legend(heading: &str) -> &str {
     let parts = heading.split_once('(').filter(|(_, legend)| legend.contains(['=', '/']));
     parts.map_or(heading, |(before, _)| before)
 }
 
-/// Returns a higher figure the more clearly a heading names the answer; `None` if it names something else.
+/// Returns a higher figure the more clearly a heading names the answer; `None` if it names
+/// something else.
 pub(super) fn heading_rank(heading: &str) -> Option<usize> {
     let heading = without_legend(heading);
     if is_one_of(heading, WORDS.gap_rating) {

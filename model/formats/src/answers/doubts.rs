@@ -11,7 +11,8 @@ pub enum TableDoubt {
     Columns,
     /// The table doesn't prove the scale of its numbers.
     Scale,
-    /// The table has numbers where the framework has states, and the user hasn't said what they mean.
+    /// The table has numbers where the framework has states, and the user hasn't said what they
+    /// mean.
     Numbers,
     /// The level of a word is only proposed.
     Words,

@@ -61,7 +61,8 @@ impl<'a> Entry<'a> {
         mapping.requests.people.get(self.person.as_ref()?)
     }
 
-    /// Returns whether it answers a question that its person wasn't asked, and the user hasn't taken such answers.
+    /// Returns whether it answers a question that its person wasn't asked, and the user hasn't
+    /// taken such answers.
     fn is_unasked(&self, mapping: &TableMapping) -> bool {
         let Some((request, question)) = self.request(mapping).zip(self.node()) else {
             return false;
@@ -86,9 +87,9 @@ impl<'a> Entry<'a> {
         section.is_some_and(|it| form::is_in_section(self.id, it))
     }
 
-    /// Returns the value in the column of levels, and the words for which its level is proposed. They differ where
-    /// “No” is the expected answer. A question that expects neither is proposed as not applicable, so that it
-    /// doesn't count.
+    /// Returns the value in the column of levels, and the words for which its level is proposed.
+    /// They differ where “No” is the expected answer. A question that expects neither is proposed
+    /// as not applicable, so that it doesn't count.
     pub(super) fn value(&self) -> (String, &str) {
         if let Some(words) = self.exclusion.clone() {
             return (words, "n/a");
@@ -150,7 +151,8 @@ impl<'a> EntryReader<'a> {
         RowPlace { sheet: sheet.to_owned(), line: row.line, id: shorten_cell(id) }
     }
 
-    /// Returns the person of a row. Of several names and addresses the first counts, which is the one that a form vouches for.
+    /// Returns the person of a row. Of several names and addresses the first counts, which is the
+    /// one that a form vouches for.
     fn contact(&self, tab: usize, row: &'a TableRow) -> Contact {
         let columns = self.mapping.columns_of(&ColumnMeaning::Name);
         let filled = columns
@@ -178,7 +180,8 @@ impl<'a> EntryReader<'a> {
         Contact { name, address }
     }
 
-    /// Returns the days on which each row can have been submitted. An order of day and month has to suit all rows.
+    /// Returns the days on which each row can have been submitted. An order of day and month has to
+    /// suit all rows.
     fn submission_days(&self) -> Vec<BTreeSet<Date>> {
         let read = |row: &TableRow| {
             let time = self.cells(row, &ColumnMeaning::Submitted).next().unwrap_or_default();
@@ -201,20 +204,22 @@ impl<'a> EntryReader<'a> {
         rows.into_iter().map(choose).collect()
     }
 
-    /// Returns whether a submission is left out because one of its possible `days` is before the review.
+    /// Returns whether a submission is left out because one of its possible `days` is before the
+    /// review.
     fn predates_review(&self, days: &BTreeSet<Date>) -> bool {
         let Some(period) = &self.mapping.period else { return false };
         !self.mapping.taken.contains(&SkipReason::BeforeReview)
             && days.iter().any(|it| it < period.start())
     }
 
-    /// Returns whether `row` says that its blank questions are as last time. A form that shows all sections has the tick
-    /// in each, and a “No” in any of them counts.
+    /// Returns whether `row` says that its blank questions are as last time. A form that shows all
+    /// sections has the tick in each, and a “No” in any of them counts.
     fn read_tick(&self, row: &'a TableRow) -> Option<bool> {
         self.cells(row, &ColumnMeaning::Unchanged).filter_map(levels::yes_or_no).min()
     }
 
-    /// Returns the sections in which `row` has the tick: those after its headings, or else the one that its person chose.
+    /// Returns the sections in which `row` has the tick: those after its headings, or else the one
+    /// that its person chose.
     fn find_ticked_sections(&self, row: &'a TableRow) -> Vec<&'a str> {
         let mut ticks: Vec<usize> = self.mapping.columns_of(&ColumnMeaning::Unchanged).collect();
         ticks.retain(|it| levels::yes_or_no(row.cell(*it)) == Some(true));
@@ -299,7 +304,8 @@ impl<'a> EntryReader<'a> {
                 }
             }
             if entries.len() == before {
-                // A row with only the tick says something, and an old row is no response to this review.
+                // A row with only the tick says something, and an old row is no response to this
+                // review.
                 let is_blank = base.is_rest_unchanged != Some(true)
                     && skipped != Some(SkipReason::BeforeReview);
                 let skipped = if is_blank { Some(SkipReason::Unanswered) } else { skipped };
@@ -411,8 +417,8 @@ impl<'a> EntryReader<'a> {
         }
     }
 
-    /// Joins the cells of `row` that have this `meaning`. The reasons of a statement of applicability are marked, because
-    /// they are the only notes that a report prints.
+    /// Joins the cells of `row` that have this `meaning`. The reasons of a statement of
+    /// applicability are marked, because they are the only notes that a report prints.
     fn note(&self, row: &'a TableRow, meaning: &ColumnMeaning) -> String {
         let has_statement = self.reader.framework.pack().statement_of_applicability;
         let read = |column: usize| {
@@ -427,7 +433,8 @@ impl<'a> EntryReader<'a> {
         self.mapping.columns_of(meaning).filter_map(read).collect::<Vec<_>>().join("\n")
     }
 
-    /// Returns the words that replace a score of 0, which tools also write where their status has no rating.
+    /// Returns the words that replace a score of 0, which tools also write where their status has
+    /// no rating.
     fn explain_zero(&self, row: &'a TableRow, words: &str) -> Option<&'a str> {
         if words != "0" {
             return None;
@@ -487,8 +494,9 @@ impl<'a> EntryReader<'a> {
         }
     }
 
-    /// Returns the id of each row. If it is usual in this table that answers without an id follow a question, they are
-    /// its parts, such as assessment objectives, and have its id. Where it is rare, they are totals.
+    /// Returns the id of each row. If it is usual in this table that answers without an id follow a
+    /// question, they are its parts, such as assessment objectives, and have its id. Where it is
+    /// rare, they are totals.
     fn ids_of_rows(&self) -> Vec<&'a str> {
         let table = self.table;
         let index = self.reader.index(&self.mapping.layout);
@@ -512,7 +520,8 @@ impl<'a> EntryReader<'a> {
         ids
     }
 
-    /// Returns the heading and the cell that say that the question of a row doesn't apply, unless its level says so.
+    /// Returns the heading and the cell that say that the question of a row doesn't apply, unless
+    /// its level says so.
     fn exclusion(&self, row: &TableRow, level: &str) -> Option<String> {
         let column = self.mapping.columns_of(&ColumnMeaning::Applies).next()?;
         let heading = self.table.heading(column);
@@ -574,7 +583,8 @@ impl<'a> EntryReader<'a> {
         reading.unchanged = self.list_unchanged();
     }
 
-    /// Returns the names of those whose last statement is that their blank questions are as last time.
+    /// Returns the names of those whose last statement is that their blank questions are as last
+    /// time.
     fn list_unchanged(&self) -> BTreeSet<String> {
         let counting = self
             .entries

@@ -1,6 +1,8 @@
-//! The answer that a questionnaire expects for each question. It is “No” where a question asks about a weakness.
+//! The answer that a questionnaire expects for each question. It is “No” where a question asks
+//! about a weakness.
 //!
-//! It stands in a column such as “Expected answer”, which may be on another sheet, also a hidden one.
+//! It stands in a column such as “Expected answer”, which may be on another sheet, also a hidden
+//! one.
 
 use std::collections::BTreeMap;
 
@@ -24,8 +26,8 @@ pub(super) enum ExpectedAnswer {
 }
 
 impl TableFile {
-    /// Returns the expected answers of the questions that have one. Any other cell means [`ExpectedAnswer::Neither`] if
-    /// most of its column says yes or no.
+    /// Returns the expected answers of the questions that have one. Any other cell means
+    /// [`ExpectedAnswer::Neither`] if most of its column says yes or no.
     pub(super) fn expected_answers<'a>(
         &self,
         index: &IdIndex<'a>,

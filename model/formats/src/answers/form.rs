@@ -1,7 +1,8 @@
-//! Tables with a row for each person, as Microsoft Forms, Google Forms and `LimeSurvey` export them.
+//! Tables with a row for each person, as Microsoft Forms, Google Forms and `LimeSurvey` export
+//! them.
 //!
-//! A heading is the title of a question, its code, or both (`S1. Title`). A row of a grid follows the grid's title in
-//! square brackets, and so does the comment on a question in `LimeSurvey`.
+//! A heading is the title of a question, its code, or both (`S1. Title`). A row of a grid follows
+//! the grid's title in square brackets, and so does the comment on a question in `LimeSurvey`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,8 +40,9 @@ pub(super) fn is_in_section(heading: &str, section: &str) -> bool {
     heading.trim_end().ends_with(&format!("({section})"))
 }
 
-/// Returns the line whose cells name the most questions, if they are more than the `in_column` of the best column. The
-/// headings of an export always count, because the codes of its answers may look like ids.
+/// Returns the line whose cells name the most questions, if they are more than the `in_column` of
+/// the best column. The headings of an export always count, because the codes of its answers may
+/// look like ids.
 pub(super) fn find_headings(
     rows: &[TableRow],
     index: &IdIndex<'_>,
@@ -97,8 +99,8 @@ pub(super) fn find_question<'a>(heading: &str, index: &IdIndex<'a>) -> Option<(&
         .or_else(|| index.find_code(first.trim_end_matches("comment")))
 }
 
-/// Returns the question of each heading. A number that Muster made up, such as `Q1`, may be that of another question in
-/// the form. So it doesn't count if another heading has the wording.
+/// Returns the question of each heading. A number that Muster made up, such as `Q1`, may be that of
+/// another question in the form. So it doesn't count if another heading has the wording.
 fn find_questions<'a>(headings: &[String], index: &IdIndex<'a>) -> Vec<Option<&'a Node>> {
     let worded: BTreeSet<&str> = headings
         .iter()
@@ -178,7 +180,8 @@ impl TableReader<'_> {
     }
 }
 
-/// Returns the hour, minute and second that follow the day: `2026-03-21T21:09:00`, `3/21/26 9:09 PM`.
+/// Returns the hour, minute and second that follow the day: `2026-03-21T21:09:00`,
+/// `3/21/26 9:09 PM`.
 pub(super) fn parse_time(text: &str) -> Option<[i8; 3]> {
     let (_, time) = text.split_once([' ', 'T'])?;
     let clock = time.trim().split(|it: char| !it.is_ascii_digit() && it != ':').next()?;

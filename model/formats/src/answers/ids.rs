@@ -108,11 +108,12 @@ impl<'a> IdIndex<'a> {
 
     /// Returns the column that names the most questions, and their number.
     ///
-    /// Short ids such as `G.4` occur in many lists. They don't count if most ids of their column are unknown, or if
-    /// another column has far more codes, which are then the table's own ids.
+    /// Short ids such as `G.4` occur in many lists. They don't count if most ids of their column
+    /// are unknown, or if another column has far more codes, which are then the table's own ids.
     pub(super) fn find_column(&self, rows: &[TableRow]) -> Option<(usize, usize)> {
         let mut columns: BTreeMap<usize, ColumnIds<'_>> = BTreeMap::new();
-        // Small whole numbers are levels or count rows. They say nothing about groups that are numbered alike.
+        // Small whole numbers are levels or count rows. They say nothing about groups that are
+        // numbered alike.
         let has_groups = self.questions.first().is_some_and(|it| !it.is_question());
         let cells = rows.iter().flat_map(TableRow::filled_cells);
         for (column, text) in cells.filter(|(_, cell)| !has_groups || cell.parse::<u8>().is_err()) {
@@ -147,8 +148,8 @@ impl<'a> IdIndex<'a> {
             .map(|(column, it)| (*column, it.questions.len()))
     }
 
-    /// Returns the question whose id is the cell, its beginning, or its end in brackets. The id of an assessment
-    /// objective, such as `3.1.1[a]`, names its requirement.
+    /// Returns the question whose id is the cell, its beginning, or its end in brackets. The id of
+    /// an assessment objective, such as `3.1.1[a]`, names its requirement.
     pub(super) fn find(&self, cell: &str) -> Option<(&'a Node, IdMatch)> {
         let cell = cell.trim();
         let first = cell.split([' ', ':', '\n', '\u{a0}']).next();
@@ -164,7 +165,8 @@ impl<'a> IdIndex<'a> {
         self.find_exact(cell).or_else(|| by_part.find(|&(_, way)| way != IdMatch::Wording))
     }
 
-    /// Returns the question with this code in a form. A code begins with a letter, so a number has `q` before it.
+    /// Returns the question with this code in a form. A code begins with a letter, so a number has
+    /// `q` before it.
     pub(super) fn find_code(&self, code: &str) -> Option<(&'a Node, IdMatch)> {
         if !code.starts_with(char::is_alphabetic) {
             return None;
@@ -177,7 +179,8 @@ impl<'a> IdIndex<'a> {
         Some(((*found)?, IdMatch::Id))
     }
 
-    /// Returns the one question whose title or text shares the most words with `text`, and at least two thirds of them.
+    /// Returns the one question whose title or text shares the most words with `text`, and at least
+    /// two thirds of them.
     pub(super) fn find_similar(&self, text: &str) -> Option<&'a Node> {
         let wordings = self.wordings.get_or_init(|| {
             let of_node = |(position, node): (usize, &'a Node)| {
@@ -208,8 +211,8 @@ impl<'a> IdIndex<'a> {
         is_alone.then_some(*self.questions.get(position)?)
     }
 
-    /// Returns whether `title` is about another question than `own`: most of its words name that one's subject, or it
-    /// has that one's wording.
+    /// Returns whether `title` is about another question than `own`: most of its words name that
+    /// one's subject, or it has that one's wording.
     pub(super) fn names_another(&self, title: &str, own: &Node) -> bool {
         let subjects = self.subjects.get_or_init(|| {
             self.questions.iter().map(|it| (it.id.clone(), subject_stems(it))).collect()
@@ -225,7 +228,8 @@ impl<'a> IdIndex<'a> {
         !has_most(&known) && (subjects.values().any(has_most) || has_other_wording())
     }
 
-    /// Returns the only question that has the words of `text`, in their order, in its title, or else in its text.
+    /// Returns the only question that has the words of `text`, in their order, in its title, or
+    /// else in its text.
     fn find_containing(&self, text: &str) -> Option<&'a Node> {
         let phrase = text.trim().to_lowercase();
         let has_phrase = |it: &String| it.to_lowercase().contains(&phrase);
@@ -259,8 +263,9 @@ impl<'a> IdIndex<'a> {
         !name.is_empty() && self.names.get(&normalize(name)).is_some_and(Option::is_none)
     }
 
-    /// Splits a cell that lists several ids or ranges, such as `3.1.1, 3.1.4 - 3.1.6`, into one text for each question.
-    /// An id may have its title behind it. Ids in brackets are only references.
+    /// Splits a cell that lists several ids or ranges, such as `3.1.1, 3.1.4 - 3.1.6`, into one
+    /// text for each question. An id may have its title behind it. Ids in brackets are only
+    /// references.
     pub(super) fn find_list(&self, cell: &str) -> Option<Vec<String>> {
         if self.find_exact(cell).is_some() {
             return None;
@@ -367,8 +372,8 @@ fn text_stems(question: &Node) -> BTreeSet<String> {
     texts.flat_map(|it| it.values()).flat_map(|it| stems(it)).collect()
 }
 
-/// Returns the stems of the title and the keywords of `question`; none without keywords, because a title alone lacks
-/// the synonyms that other tables use.
+/// Returns the stems of the title and the keywords of `question`; none without keywords, because a
+/// title alone lacks the synonyms that other tables use.
 fn subject_stems(question: &Node) -> BTreeSet<String> {
     let mut lines = KEYWORDS.lines();
     let found = lines.find_map(|it| it.strip_prefix(question.id.as_str())?.strip_prefix(' '));

@@ -72,7 +72,8 @@ impl AnswerTable {
         found.map(|(question, _)| &question.id).collect()
     }
 
-    /// Reads `5.1` as `5.10` where it follows `5.9`. A spreadsheet takes such ids for numbers, and drops the zero.
+    /// Reads `5.1` as `5.10` where it follows `5.9`. A spreadsheet takes such ids for numbers, and
+    /// drops the zero.
     fn restore_zeros(&mut self, index: &IdIndex<'_>) {
         let mut previous = None;
         for cell in self.rows.iter_mut().filter_map(|(_, it)| it.cells.get_mut(self.id_column)) {
@@ -87,7 +88,8 @@ impl AnswerTable {
         }
     }
 
-    /// Repeats a row that names several questions for each of them. If all have rows of their own, it only sums them up.
+    /// Repeats a row that names several questions for each of them. If all have rows of their own,
+    /// it only sums them up.
     fn split_lists(&mut self, index: &IdIndex<'_>) {
         let cells = self.rows.iter().map(|(_, it)| it.cell(self.id_column));
         let single = cells.filter(|it| index.find_list(it).is_none());
@@ -105,8 +107,8 @@ impl AnswerTable {
         }
     }
 
-    /// Removes the ids of an earlier edition's sections, such as `A.5.1` above `A.5.1.1`, which are now those of
-    /// questions.
+    /// Removes the ids of an earlier edition's sections, such as `A.5.1` above `A.5.1.1`, which are
+    /// now those of questions.
     fn clear_earlier_sections(&mut self, index: &IdIndex<'_>) {
         let column = self.id_column;
         let ids = self.rows.iter().map(|(_, it)| it.cell(column).trim());

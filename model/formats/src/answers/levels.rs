@@ -1,6 +1,7 @@
 //! Proposing a level for each distinct value of a table.
 //!
-//! The label of a level, and a number on a known scale, are read with certainty. All else is a guess that the user confirms.
+//! The label of a level, and a number on a known scale, are read with certainty. All else is a
+//! guess that the user confirms.
 
 mod numbers;
 mod second_level;
@@ -89,19 +90,22 @@ impl LevelProposer<'_> {
         }
     }
 
-    /// Returns whether the number in a value decides, and not its words. “2 - Partial” for a state is read by its word.
+    /// Returns whether the number in a value decides, and not its words. “2 - Partial” for a state
+    /// is read by its word.
     fn reads_numbers(&self, scale: &Scale) -> bool {
         self.rule != NumberRule::Unread || !has_states(scale)
     }
 
-    /// Guesses the level of a text without a number: from a legend in the file, or else by its words.
+    /// Guesses the level of a text without a number: from a legend in the file, or else by its
+    /// words.
     fn guess(&self, scale: &Scale, text: &str) -> Option<usize> {
         let in_legend = self.by_lookup(scale, text);
         let names_several = alternatives(text).count() > 1;
         if in_legend.is_some() || names_several { in_legend } else { by_word(scale, text) }
     }
 
-    /// Finds `text` in a row that lists one answer for each level, followed by their rising weights.
+    /// Finds `text` in a row that lists one answer for each level, followed by their rising
+    /// weights.
     fn by_lookup(&self, scale: &Scale, text: &str) -> Option<usize> {
         let count = scale.levels().count().max(1);
         let rows = self.file.sheets.iter().flat_map(|it| &it.rows);
@@ -118,7 +122,8 @@ impl LevelProposer<'_> {
     }
 }
 
-/// Returns the meaning of `text` if it needs no guess: the name of a level, “don't know” or “not applicable”.
+/// Returns the meaning of `text` if it needs no guess: the name of a level, “don't know” or “not
+/// applicable”.
 pub(super) fn certain_choice(scale: &Scale, text: &str) -> Option<LevelChoice> {
     named_level(scale, text).map(LevelChoice::Level).or_else(|| without_level(text))
 }
@@ -138,7 +143,8 @@ fn has_two_levels(scale: &Scale, text: &str) -> bool {
         else {
             return false;
         };
-        // In “2 – Partial (0.5)” and “3 – Good (60%)”, the second number is the weight of the level.
+        // In “2 – Partial (0.5)” and “3 – Good (60%)”, the second number is the weight of the
+        // level.
         let is_alike = ['%', '.'].iter().all(|it| start.contains(*it) || !other.contains(*it))
             && (other.contains('%') || value <= Exact::whole(MAX_LEVEL));
         is_alike && number.clone().or(own.map(Exact::count)).is_some_and(|it| it != value)
@@ -155,7 +161,8 @@ fn has_two_levels(scale: &Scale, text: &str) -> bool {
         && states_other_level(rest, |it| is_other_number(it) || is_other_label(it))
 }
 
-/// Returns whether the levels of `scale` are states, such as “Implemented”. No number stands for one by itself.
+/// Returns whether the levels of `scale` are states, such as “Implemented”. No number stands for
+/// one by itself.
 pub(super) fn has_states(scale: &Scale) -> bool {
     scale.levels().any(|it| it.met.is_some())
 }
@@ -171,7 +178,8 @@ pub(super) fn alternatives(text: &str) -> impl Iterator<Item = &str> {
     parts.into_iter().map(str::trim)
 }
 
-/// Returns the level that `text` names by its label, as in “Defined” and “3 = Defined: …”. A number must agree with it.
+/// Returns the level that `text` names by its label, as in “Defined” and “3 = Defined: …”. A number
+/// must agree with it.
 pub(super) fn named_level(scale: &Scale, text: &str) -> Option<usize> {
     let Some((number, rest)) = split_number(text) else {
         return scale.level_number(&sheet::find_option(scale, text)?.id);
@@ -189,7 +197,8 @@ pub(super) fn named_level(scale: &Scale, text: &str) -> Option<usize> {
         .then_some(own)
 }
 
-/// Splits a cell such as “Defined – since May” into its answer and a note. “Yes – partly” has two answers instead.
+/// Splits a cell such as “Defined – since May” into its answer and a note. “Yes – partly” has two
+/// answers instead.
 pub(super) fn split_remark<'a>(scale: &Scale, text: &'a str) -> Option<(&'a str, &'a str)> {
     let (answer, remark) = [" — ", " – ", " - "].iter().find_map(|it| text.split_once(it))?;
     let is_answer = certain_choice(scale, answer).is_some() || yes_or_no(answer).is_some();
@@ -207,8 +216,8 @@ pub(super) fn looks_like_level(scale: &Scale, text: &str) -> bool {
         || by_word(scale, text).is_some()
 }
 
-/// Returns a figure that is higher the more `text` looks like a level. Any column may have numbers, “yes” or “no”, but
-/// hardly the name of a level.
+/// Returns a figure that is higher the more `text` looks like a level. Any column may have numbers,
+/// “yes” or “no”, but hardly the name of a level.
 pub(super) fn resemblance(scale: &Scale, text: &str) -> usize {
     let is_common = leading_number(text).is_some() || yes_or_no(text).is_some();
     if !is_common && sheet::find_option(scale, text).is_some() {
@@ -220,7 +229,8 @@ pub(super) fn resemblance(scale: &Scale, text: &str) -> usize {
     }
 }
 
-/// Returns the number in `2.5`, `85%`, `L3`, `3 - Defined` or `Tier 2`, but not in `HR-02`, `2 or 3` or a sentence.
+/// Returns the number in `2.5`, `85%`, `L3`, `3 - Defined` or `Tier 2`, but not in `HR-02`,
+/// `2 or 3` or a sentence.
 pub(super) fn leading_number(text: &str) -> Option<Exact> {
     split_number(text).map(|(number, _)| number)
 }

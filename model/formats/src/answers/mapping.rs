@@ -1,4 +1,5 @@
-//! Everything that decides how a table is read. None of it is remembered for other files, except the levels of words.
+//! Everything that decides how a table is read. None of it is remembered for other files, except
+//! the levels of words.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -20,15 +21,19 @@ pub struct TableMapping {
     pub columns: BTreeMap<usize, ColumnMeaning>,
     /// The scale of the table's numbers, once the user has named it.
     pub scale: Option<SourceScale>,
-    /// The user's choices by [`MappedValue::text`](super::MappedValue::text). Other values are read as proposed.
+    /// The user's choices by [`MappedValue::text`](super::MappedValue::text). Other values are read
+    /// as proposed.
     pub levels: BTreeMap<String, LevelChoice>,
-    /// Levels that words had in earlier tables, by their [short code](muster_scoring::answer::short_code). They are only
-    /// proposed, because a word can stand on another step of another scale.
+    /// Levels that words had in earlier tables, by their
+    /// [short code](muster_scoring::answer::short_code). They are only proposed, because a word can
+    /// stand on another step of another scale.
     pub remembered: BTreeMap<String, LevelChoice>,
-    /// The name under which answers are recorded, by [`TablePerson::label`](super::TablePerson::label); `None` leaves
-    /// them out. The empty label stands for answers without a person.
+    /// The name under which answers are recorded, by
+    /// [`TablePerson::label`](super::TablePerson::label); `None` leaves them out. The empty label
+    /// stands for answers without a person.
     pub people: BTreeMap<String, Option<String>>,
-    /// The question or group that the user chose for the text of a cell; `None` leaves its rows out.
+    /// The question or group that the user chose for the text of a cell; `None` leaves its rows
+    /// out.
     pub questions: BTreeMap<String, Option<NodeId>>,
     /// The user's choices for the statuses of actions; `None` keeps the words as text.
     pub statuses: BTreeMap<String, Option<ActionState>>,
@@ -44,7 +49,8 @@ pub struct TableMapping {
     pub edits: BTreeMap<CellPosition, CellEdit>,
 }
 
-/// The requests of the running review. Answers that they didn't ask for are left out until the user takes them.
+/// The requests of the running review. Answers that they didn't ask for are left out until the user
+/// takes them.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Requests {
     /// By the names of members. Those who aren't listed may answer any question.
@@ -159,7 +165,8 @@ pub enum ColumnMeaning {
 }
 
 impl ColumnMeaning {
-    /// Returns whether the cells become part of a framework that is made from the table. No others do.
+    /// Returns whether the cells become part of a framework that is made from the table. No others
+    /// do.
     pub fn defines_questions(&self) -> bool {
         matches!(
             self,
@@ -204,7 +211,8 @@ impl TableMapping {
         self.columns_of(meaning).next()
     }
 
-    /// Sets the meaning of a column. A meaning that only one column can have is taken from the other.
+    /// Sets the meaning of a column. A meaning that only one column can have is taken from the
+    /// other.
     pub fn set_column(&mut self, column: usize, meaning: Option<ColumnMeaning>) {
         use ColumnMeaning::{
             Action, Applies, InScope, Level, Mark, Question, Submitted, Target, Weight, Wording,

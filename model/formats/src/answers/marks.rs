@@ -35,7 +35,8 @@ impl AnswerTable {
         group.unwrap_or_default().iter().map(|&(column, _)| column).collect()
     }
 
-    /// Returns the marked one of `columns` with its label. Several marks, or other text, give words that name no level.
+    /// Returns the marked one of `columns` with its label. Several marks, or other text, give words
+    /// that name no level.
     pub(super) fn read_marks(&self, row: &TableRow, columns: &[usize]) -> Option<(usize, String)> {
         let mut filled = columns.iter().filter(|it| !is_one_of(row.cell(**it), &EMPTY_BOXES));
         let describe = |column: &usize| {
@@ -52,14 +53,16 @@ impl AnswerTable {
     }
 }
 
-/// Returns whether the labels of `group` differ in their meaning, unlike two headings that both say “compliant”.
+/// Returns whether the labels of `group` differ in their meaning, unlike two headings that both say
+/// “compliant”.
 fn names_levels(scale: &Scale, group: &[(usize, String)]) -> bool {
     let mut meanings = group.iter().map(|(_, it)| levels::by_word(scale, it));
     let first = meanings.next().flatten();
     meanings.any(|it| it.is_none() || it != first)
 }
 
-/// Returns whether most rows that have anything in the columns of `group` have one mark and nothing else.
+/// Returns whether most rows that have anything in the columns of `group` have one mark and nothing
+/// else.
 fn has_single_marks(rows: &[&TableRow], group: &[(usize, String)]) -> bool {
     let has_single_mark = |row: &&TableRow| {
         let mut filled = group.iter().filter(|(it, _)| !is_one_of(row.cell(*it), &EMPTY_BOXES));

@@ -14,7 +14,8 @@ pub struct KnownPerson {
     pub name: String,
     /// Mail address; empty if unknown.
     pub address: String,
-    /// Whether the user may record answers for them. Colleagues with Muster answer on their own devices.
+    /// Whether the user may record answers for them. Colleagues with Muster answer on their own
+    /// devices.
     pub is_recordable: bool,
 }
 
@@ -90,7 +91,8 @@ impl TableReader<'_> {
         self.find_by_name(name).is_some()
     }
 
-    /// Returns the only member with this name, in any order of its words, or else with a longer or shorter form of it.
+    /// Returns the only member with this name, in any order of its words, or else with a longer or
+    /// shorter form of it.
     pub(super) fn find_by_name(&self, name: &str) -> Option<(&KnownPerson, PersonMatch)> {
         if let Some(known) = self.known.iter().find(|it| is_same_name(&it.name, name)) {
             return Some((known, PersonMatch::Certain));
@@ -120,7 +122,8 @@ impl TableReader<'_> {
         Some((known, if names_other { PersonMatch::Likely } else { PersonMatch::Certain }))
     }
 
-    /// Returns a person for each of the distinct `contacts`. Those with different addresses are different people.
+    /// Returns a person for each of the distinct `contacts`. Those with different addresses are
+    /// different people.
     pub(super) fn match_people(
         &self,
         contacts: &[Contact],

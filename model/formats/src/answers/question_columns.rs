@@ -1,7 +1,7 @@
 //! Finding a table's own questions: their tabs and their columns.
 //!
-//! A column of text is proposed only if its heading says that it describes the question, or if its cells
-//! are questions. Any other may hold a client's findings.
+//! A column of text is proposed only if its heading says that it describes the question, or if its
+//! cells are questions. Any other may hold a client's findings.
 
 use std::{
     cmp::Reverse,
@@ -15,8 +15,8 @@ use super::{
 use crate::table::{level_heading::LevelHeading, vocabulary::WORDS};
 
 impl TableFile {
-    /// Returns the tables with questions of their own, the likeliest first. Tabs with the same headings and other
-    /// questions are one table.
+    /// Returns the tables with questions of their own, the likeliest first. Tabs with the same
+    /// headings and other questions are one table.
     pub fn find_question_lists(&self) -> Vec<TableLayout> {
         let rank = |table: &AnswerTable| {
             let is_clear = table.is_survey() || table.wording_column()?.0 <= wording_words().len();
@@ -159,7 +159,8 @@ impl AnswerTable {
                 && (is_named || column < wording && most(ids, is_code))
     }
 
-    /// Returns whether a column such as “Level 2” has a text in most rows, unlike one with ticks or remarks.
+    /// Returns whether a column such as “Level 2” has a text in most rows, unlike one with ticks or
+    /// remarks.
     fn describes_level(&self, column: usize) -> bool {
         let heading = self.heading(column);
         let texts = self
@@ -175,7 +176,8 @@ fn wording_words() -> [&'static str; 2] {
     [WORDS.question, WORDS.control]
 }
 
-/// Returns whether a heading has no word that could make it an assessor's, as in “Auditor guidance” or “Help needed”.
+/// Returns whether a heading has no word that could make it an assessor's, as in “Auditor guidance”
+/// or “Help needed”.
 fn names_only_guidance(heading: &str) -> bool {
     let lists =
         [WORDS.guidance, WORDS.description, WORDS.question, WORDS.control, WORDS.beside_guidance];

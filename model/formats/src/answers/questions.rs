@@ -1,7 +1,8 @@
 //! Making a framework of a table's own questions.
 //!
-//! **Invariant:** a framework gets only the cells that [define questions](ColumnMeaning::defines_questions). If the table
-//! has any others, such as ratings, even those cells may hold findings. The framework is then confidential.
+//! **Invariant:** a framework gets only the cells that
+//! [define questions](ColumnMeaning::defines_questions). If the table has any others, such as
+//! ratings, even those cells may hold findings. The framework is then confidential.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,7 +38,8 @@ const MAX_DIMENSIONS: usize = 4;
 #[derive(Debug, Clone)]
 pub struct OwnQuestions {
     pub imported: ImportedFramework,
-    /// The numbers on which the questions are answered; `None` if they are met, partly met or not met.
+    /// The numbers on which the questions are answered; `None` if they are met, partly met or not
+    /// met.
     pub scale: Option<SourceScale>,
     /// The question of each row.
     pub(super) rows: Vec<Option<NodeId>>,
@@ -63,7 +65,8 @@ impl TableFile {
     ///
     /// # Errors
     ///
-    /// [`ImportError::Unknown`] if no column has their wording, and otherwise the problems of all rows.
+    /// [`ImportError::Unknown`] if no column has their wording, and otherwise the problems of all
+    /// rows.
     pub fn read_questions(&self, mapping: &TableMapping) -> Result<OwnQuestions, ImportError> {
         let table = self.cut_out(&mapping.layout);
         if mapping.layout.questions_in != QuestionsIn::Headings && table.rows.len() > MAX_ITEMS {
@@ -133,7 +136,8 @@ impl<'a> ListBuilder<'a> {
         }
     }
 
-    /// Adds the levels that columns describe, that the user chose, or that the table states. Numbers in its cells prove none.
+    /// Adds the levels that columns describe, that the user chose, or that the table states.
+    /// Numbers in its cells prove none.
     fn add_scale(&mut self) -> Option<SourceScale> {
         let label = |column: usize| {
             let heading = self.table.heading(column);
@@ -255,7 +259,8 @@ impl<'a> ListBuilder<'a> {
         prefixes.is_some_and(|it| (2..=self.table.rows.len() / 2).contains(&it.len()))
     }
 
-    /// Returns the title of a row that stands above questions: it has a single cell, no id, or one that `next` continues.
+    /// Returns the title of a row that stands above questions: it has a single cell, no id, or one
+    /// that `next` continues.
     fn section_title(&self, row: &'a TableRow, next: Option<&'a TableRow>) -> Option<&'a str> {
         let id = self.cell(row, &ColumnMeaning::Question);
         let text = self.cell(row, &ColumnMeaning::Wording);
@@ -369,7 +374,8 @@ impl<'a> ListBuilder<'a> {
     }
 }
 
-/// Updates column and title of each dimension. An empty cell continues the one above, unless an outer one has changed.
+/// Updates column and title of each dimension. An empty cell continues the one above, unless an
+/// outer one has changed.
 fn continue_dimensions<'a>(dimensions: &mut [(usize, &'a str)], row: &'a TableRow) {
     let mut has_changed = false;
     for (column, title) in dimensions {

@@ -112,9 +112,11 @@ pub struct TableReading {
     pub cells: BTreeMap<AnswerKey, TableAnswer>,
     /// The people whom the table names, in its order.
     pub people: Vec<TablePerson>,
-    /// The known people whose row has no answer. In a form, they have responded and reported nothing.
+    /// The known people whose row has no answer. In a form, they have responded and reported
+    /// nothing.
     pub blank_responses: Vec<TablePerson>,
-    /// Names of those who state in a form that the questions which they left blank are as last time.
+    /// Names of those who state in a form that the questions which they left blank are as last
+    /// time.
     pub unchanged: BTreeSet<String>,
     /// Names of those who submitted a form again with other answers.
     pub resubmitted: BTreeSet<String>,
@@ -132,7 +134,8 @@ pub struct TableReading {
     pub skipped: BTreeMap<SkipReason, Vec<RowPlace>>,
     /// Unused columns that could have answers.
     pub rival_columns: Vec<usize>,
-    /// Whether one of them gives other levels than the column that is read, so that only the user can choose.
+    /// Whether one of them gives other levels than the column that is read, so that only the user
+    /// can choose.
     pub is_contradicted: bool,
     /// All tabs that have the columns of the table.
     pub similar_tabs: Vec<usize>,
@@ -152,7 +155,8 @@ impl TableReading {
         self.scale.is_none() && self.doubts.contains(&TableDoubt::Scale)
     }
 
-    /// Returns whether most answers aren't given as the framework's own levels. One or two such cells are rather slips.
+    /// Returns whether most answers aren't given as the framework's own levels. One or two such
+    /// cells are rather slips.
     pub(super) fn has_other_scale(&self) -> bool {
         let has_other_numbers =
             self.scale != self.own_scale || self.doubts.contains(&TableDoubt::Numbers);
@@ -186,7 +190,8 @@ impl TableReading {
         }
     }
 
-    /// Returns whether most rows with a level are about other things than the framework's questions.
+    /// Returns whether most rows with a level are about other things than the framework's
+    /// questions.
     pub fn is_mostly_foreign(&self) -> bool {
         let foreign = [SkipReason::UnknownId, SkipReason::OtherTitle];
         foreign.iter().filter_map(|it| self.skipped.get(it)).flatten().count() > self.cells.len()

@@ -47,11 +47,13 @@ impl TableReader<'_> {
         reading
     }
 
-    /// Returns whether the unused column `rival` would give other levels than the one that `mapping` reads.
+    /// Returns whether the unused column `rival` would give other levels than the one that
+    /// `mapping` reads.
     fn contradicts(&self, mapping: &TableMapping, reading: &TableReading, rival: usize) -> bool {
         let Some(level) = mapping.column_of(&ColumnMeaning::Level(None)) else { return false };
         let names_rating = |column| columns::heading_rank(reading.table.heading(column)) > Some(0);
-        // Beside “Score”, other numbers under a heading that names no rating are hardly a second result.
+        // Beside “Score”, other numbers under a heading that names no rating are hardly a second
+        // result.
         if names_rating(level) && !names_rating(rival) {
             return false;
         }
@@ -102,7 +104,8 @@ impl TableReader<'_> {
         reading
     }
 
-    /// Returns the columns of Muster's own export, if the user has changed nothing but to leave the notes out.
+    /// Returns the columns of Muster's own export, if the user has changed nothing but to leave the
+    /// notes out.
     fn unchanged_export(&self, mapping: &TableMapping) -> Option<&SheetHeader> {
         let header = self.file.export_header(&mapping.layout)?;
         let mut proposed = self.propose(mapping.layout.clone()).columns;
@@ -369,7 +372,8 @@ impl EntryReader<'_> {
         self.mapping.edits.get(&read.entry.cell).is_some_and(|it| it.value.is_some())
     }
 
-    /// Reads one of Muster's own exports; `None` if it has levels that the framework lacks, because these need a mapping.
+    /// Reads one of Muster's own exports; `None` if it has levels that the framework lacks, because
+    /// these need a mapping.
     fn read_export(&self, header: &SheetHeader) -> Option<TableReading> {
         let mut reading = TableReading { is_export: true, ..TableReading::default() };
         for entry in &self.entries {
@@ -531,8 +535,8 @@ impl ReadEntry<'_> {
     }
 }
 
-/// Returns whether the table has whole numbers on a short scale of another length. They stand for levels, and stretching
-/// them would give scores between the levels.
+/// Returns whether the table has whole numbers on a short scale of another length. They stand for
+/// levels, and stretching them would give scores between the levels.
 fn has_whole_levels(reading: &TableReading) -> bool {
     /// Most steps of a short scale, as in 0 to 6.
     const MAX_STEPS: usize = 6;

@@ -1,5 +1,5 @@
-//! Frameworks whose questions have different scales. The number of a level means something only on its own scale, so
-//! each scale has values of its own.
+//! Frameworks whose questions have different scales. The number of a level means something only on
+//! its own scale, so each scale has values of its own.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +31,8 @@ impl<'a> MainScale<'a> {
         if node.is_question() { self.framework.scale_of(node) } else { self.scale }
     }
 
-    /// Returns what follows a value to tell its scale: nothing if it has the levels of the main one.
+    /// Returns what follows a value to tell its scale: nothing if it has the levels of the main
+    /// one.
     pub(super) fn suffix(&self, scale: &Scale) -> String {
         let levels = |scale: &Scale| -> Vec<String> {
             let all = scale.numbered_levels();
@@ -46,8 +47,9 @@ impl<'a> MainScale<'a> {
         }
     }
 
-    /// Corrects the `proposal` for a `value` on another scale by its reading on the main one, for which the user may have
-    /// `chosen` a level. Returns the choice and whether it is certain, or `None` if the proposal stands.
+    /// Corrects the `proposal` for a `value` on another scale by its reading on the main one, for
+    /// which the user may have `chosen` a level. Returns the choice and whether it is certain, or
+    /// `None` if the proposal stands.
     pub(super) fn carry_over(
         &self,
         proposer: &LevelProposer<'_>,
@@ -85,7 +87,8 @@ fn is_highest(scale: &Scale, number: usize) -> bool {
     scale.numbered_levels().last().is_some_and(|(last, _)| last == number)
 }
 
-/// Returns the number of the level of `to` that means the same as the level of `from` with this `number`.
+/// Returns the number of the level of `to` that means the same as the level of `from` with this
+/// `number`.
 fn counterpart(from: &Scale, number: usize, to: &Scale) -> Option<usize> {
     let (position, (_, level)) =
         from.numbered_levels().enumerate().find(|(_, (own, _))| *own == number)?;

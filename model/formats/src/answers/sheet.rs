@@ -1,13 +1,16 @@
-//! Sheets of answers, as CSV or XLSX, that can be exported, edited in a spreadsheet and imported again.
+//! Sheets of answers, as CSV or XLSX, that can be exported, edited in a spreadsheet and imported
+//! again.
 //!
-//! The columns of an answer are `question, level, na, dont_know, note, basis, date, evidence, text`:
+//! The columns of an answer are
+//! `question, level, na, dont_know, note, basis, date, evidence, text`:
 //! - A missing column changes nothing.
 //! - An empty cell removes the note, basis or evidence, but never the answer itself.
 //! - A row in which only the question is filled changes nothing.
 //!
-//! Reports with answers of several people also have a column `respondent`. The column `review` names the review. The
-//! column `exported` holds a short hash of each answer at the time of the export. It tells whether the row was edited,
-//! and whether the answer has changed in Muster since then.
+//! Reports with answers of several people also have a column `respondent`. The column `review`
+//! names the review. The column `exported` holds a short hash of each answer at the time of the
+//! export. It tells whether the row was edited, and whether the answer has changed in Muster since
+//! then.
 //!
 //! Cells that a spreadsheet would run as a formula begin with `'` in the file.
 
@@ -132,13 +135,14 @@ impl SheetProblem {
 
 /// Reads a sheet of answers to `framework`, or returns all its problems.
 ///
-/// In a workbook, the first visible sheet with answers is read, and every visible one with the same columns.
-/// A note names the others that have columns of answers.
+/// In a workbook, the first visible sheet with answers is read, and every visible one with the same
+/// columns. A note names the others that have columns of answers.
 pub fn read_answers(bytes: &[u8], framework: &Framework) -> Result<AnswerSheet, Vec<SheetProblem>> {
     read_answers_of(bytes, framework, None)
 }
 
-/// Reads the answers of one respondent from a sheet that may contain those of several; see [`read_answers`].
+/// Reads the answers of one respondent from a sheet that may contain those of several; see
+/// [`read_answers`].
 pub fn read_answers_of(
     bytes: &[u8],
     framework: &Framework,
@@ -160,7 +164,8 @@ pub fn read_valid_rows(
     Ok(read_rows(bytes, framework, None)?.into_parts())
 }
 
-/// Returns the number of bytes that reading a sheet may process. For a workbook it can be far more than its size.
+/// Returns the number of bytes that reading a sheet may process. For a workbook it can be far more
+/// than its size.
 pub fn reading_cost(bytes: &[u8]) -> usize {
     if !books::is_workbook(bytes) {
         return bytes.len();
@@ -222,7 +227,8 @@ fn read_rows<'a>(
 /// Options for writing a sheet of answers.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct SheetForm<'a> {
-    /// Language of headings and fixed words. Texts of the framework are in the framework's preferred language.
+    /// Language of headings and fixed words. Texts of the framework are in the framework's
+    /// preferred language.
     pub language: SheetLanguage,
     /// Respondent to write in each row, if the sheet should name them.
     pub respondent: Option<&'a str>,
@@ -261,7 +267,8 @@ pub fn write_answers(
     write_csv(&rows)
 }
 
-/// Returns the name of each question in sheets: its reference, or its id if the reference is missing or ambiguous.
+/// Returns the name of each question in sheets: its reference, or its id if the reference is
+/// missing or ambiguous.
 fn question_names<'a>(framework: &'a Framework) -> BTreeMap<&'a NodeId, &'a str> {
     let questions = framework.questions();
     let mut uses: BTreeMap<&str, usize> = BTreeMap::new();
@@ -278,7 +285,8 @@ fn question_names<'a>(framework: &'a Framework) -> BTreeMap<&'a NodeId, &'a str>
     questions.into_iter().map(|it| (&it.id, name(it))).collect()
 }
 
-/// Returns a short hash of the parts of an answer that a sheet contains; empty if there is no answer.
+/// Returns a short hash of the parts of an answer that a sheet contains; empty if there is no
+/// answer.
 fn exported_state(answer: Option<&Answer>) -> String {
     let Some(Answer { value, note, basis, evidence, .. }) = answer else { return String::new() };
     let pieces: Vec<String> = evidence.iter().map(|it| it.to_string().trim().to_owned()).collect();
@@ -312,8 +320,8 @@ pub fn count_rows(bytes: &[u8]) -> Result<BTreeMap<String, usize>, SheetProblem>
     Ok(tables.into_iter().map(|it| (it.name, it.rows.len())).collect())
 }
 
-/// Finds the option of `scale` that `text` refers to: by its [number](Scale::numbered_levels), or else by id, by label
-/// in any language, or by number and label as sheets and messages write them.
+/// Finds the option of `scale` that `text` refers to: by its [number](Scale::numbered_levels), or
+/// else by id, by label in any language, or by number and label as sheets and messages write them.
 pub fn find_option<'a>(scale: &'a Scale, text: &str) -> Option<&'a ScaleOption> {
     let wanted = text.trim();
     if let Some(number) = whole_number(wanted) {
@@ -341,8 +349,8 @@ fn option_by_heading<'a>(scale: &'a Scale, wanted: &str) -> Option<&'a ScaleOpti
     scale.level_by_number(number).filter(|it| has_label(it, name))
 }
 
-/// Returns whether a label only contains the number of its level, like “Level 2”. Such a label is shown alone, without
-/// the number before it.
+/// Returns whether a label only contains the number of its level, like “Level 2”. Such a label is
+/// shown alone, without the number before it.
 pub fn is_level_number(label: &str, number: usize) -> bool {
     LevelHeading::parse(label).is_some_and(|it| it.number == number && it.name.is_empty())
 }
@@ -367,8 +375,8 @@ fn level_text(scale: &Scale, choice: &ScaleOption, label: &str) -> String {
     }
 }
 
-/// Returns the option that is written as `3 – Defined` or `3 (Defined)`. The label takes precedence, because earlier
-/// versions of Muster wrote the level's value instead of its number.
+/// Returns the option that is written as `3 – Defined` or `3 (Defined)`. The label takes
+/// precedence, because earlier versions of Muster wrote the level's value instead of its number.
 fn option_by_number_and_label<'a>(scale: &'a Scale, wanted: &str) -> Option<&'a ScaleOption> {
     let in_brackets = || wanted.strip_suffix(')')?.split_once('(');
     let (number, label) = wanted.split_once(['–', '-', '—']).or_else(in_brackets)?;
@@ -380,7 +388,8 @@ fn option_by_number_and_label<'a>(scale: &'a Scale, wanted: &str) -> Option<&'a 
     })
 }
 
-/// Returns the cell of a level: its id, or its number and label if the id could be mistaken for a number.
+/// Returns the cell of a level: its id, or its number and label if the id could be mistaken for a
+/// number.
 fn level_cell(framework: &Framework, question: &NodeId, option: &OptionId) -> String {
     let scale = framework.node(question).and_then(|it| framework.scale_of(it));
     let choice = scale.and_then(|scale| Some((scale, scale.option(option)?)));
@@ -406,7 +415,8 @@ fn only_option(scale: &Scale, condition: impl Fn(&ScaleOption) -> bool) -> Optio
     found.next().is_none().then_some(first)
 }
 
-/// Parses the answer to an open question that takes a number. It may have a percent sign and a decimal comma.
+/// Parses the answer to an open question that takes a number. It may have a percent sign and a
+/// decimal comma.
 pub fn parse_number_answer(kind: &OpenAnswerKind, text: &str) -> Option<String> {
     let text = cell_values::parse_decimal(text)?;
     let number: Exact = text.parse().ok()?;

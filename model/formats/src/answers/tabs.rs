@@ -47,7 +47,8 @@ impl AnswerTable {
         self.cells(self.id_column).filter_map(|it| Some(&index.find(it)?.0.id)).collect()
     }
 
-    /// Returns whether no column has another heading in `other`. The heading above the ids may be the title of a section.
+    /// Returns whether no column has another heading in `other`. The heading above the ids may be
+    /// the title of a section.
     fn has_columns_of(&self, other: &Self) -> bool {
         let mut pairs = self.headings.iter().zip(&other.headings).enumerate();
         pairs.all(|(column, (own, other))| {
@@ -113,8 +114,8 @@ impl TableFile {
 }
 
 impl TableReader<'_> {
-    /// Returns the tables that name questions or groups, the most likely one first. Those without answers are returned only
-    /// if no table has any.
+    /// Returns the tables that name questions or groups, the most likely one first. Those without
+    /// answers are returned only if no table has any.
     pub fn find_layouts(&self) -> Vec<TableLayout> {
         let visible = self.file.sheets.iter().enumerate().filter(|(_, sheet)| !sheet.hidden);
         let mut layouts: Vec<TableLayout> = Vec::new();
@@ -131,7 +132,8 @@ impl TableReader<'_> {
         if rated.len() > 1 && !rated.iter().all(|(_, layout)| self.table(layout).is_plan()) {
             rated.retain(|(_, layout)| !self.table(layout).is_plan());
         }
-        // Groups beside questions are their summary, unless the questions have only the zeros of an empty form.
+        // Groups beside questions are their summary, unless the questions have only the zeros of an
+        // empty form.
         rated.sort_by_key(|(fit, layout)| (*fit <= 1, layout.rates_groups, Reverse(*fit)));
         rated.into_iter().map(|(_, layout)| layout).collect()
     }
@@ -150,8 +152,8 @@ impl TableReader<'_> {
         columns::ColumnProposer::new(self, layout, &table).likelihood()
     }
 
-    /// Adds the tab of `next` to `layout` if it has the same columns, and other questions or another person. Tabs for
-    /// different years have neither.
+    /// Adds the tab of `next` to `layout` if it has the same columns, and other questions or
+    /// another person. Tabs for different years have neither.
     fn join(&self, layout: &mut TableLayout, next: &TableLayout) -> bool {
         let kind = |it: &TableLayout| (it.questions_in, it.rates_groups);
         if kind(layout) != kind(next) || next.questions_in == QuestionsIn::Headings {
@@ -180,7 +182,8 @@ impl TableReader<'_> {
         self.find_layout(tab).unwrap_or_else(|| self.file.blank_layout(tab, TableKind::Ratings))
     }
 
-    /// Returns the layout that reads `tabs` as one table. A tab whose columns differ from those of the first is left out.
+    /// Returns the layout that reads `tabs` as one table. A tab whose columns differ from those of
+    /// the first is left out.
     pub fn layout_of_tabs(&self, tabs: &[usize]) -> TableLayout {
         let mut layouts = tabs.iter().map(|it| self.layout_of(*it));
         let mut layout = layouts.next().unwrap_or_default();
@@ -254,8 +257,8 @@ impl TableReader<'_> {
         })
     }
 
-    /// Returns the column that lists more groups than the rows name `questions`. Rows that only refer to groups name the
-    /// same ones again and again.
+    /// Returns the column that lists more groups than the rows name `questions`. Rows that only
+    /// refer to groups name the same ones again and again.
     fn find_group_column(&self, rows: &[TableRow], questions: usize) -> Option<usize> {
         if questions > rows.len() / 2 {
             return None;

@@ -14,7 +14,8 @@ use super::{
 };
 use crate::table::vocabulary::WORDS;
 
-/// Number of different titles from which they decide whether short ids name the framework's questions.
+/// Number of different titles from which they decide whether short ids name the framework's
+/// questions.
 const MANY_TITLES: usize = 3;
 
 /// The rows that name a question by a bare number, such as `5.1` for `A.5.1`. A clause of the
@@ -96,7 +97,8 @@ impl<'a> EntryReader<'a> {
         }
     }
 
-    /// Returns the unused column whose heading announces titles, or else the one after the ids if it may have titles.
+    /// Returns the unused column whose heading announces titles, or else the one after the ids if
+    /// it may have titles.
     fn title_column(&self) -> Option<usize> {
         let table = self.table;
         if self.mapping.layout.questions_in == QuestionsIn::Headings {
@@ -126,7 +128,8 @@ impl<'a> EntryReader<'a> {
         ids::stems(title).next().map(|_| title)
     }
 
-    /// Returns whether the table has short ids, and titles that fit other questions about as well as their own.
+    /// Returns whether the table has short ids, and titles that fit other questions about as well
+    /// as their own.
     fn has_colliding_ids(&self, titles: &[Option<&str>]) -> bool {
         let pairs = self.entries.iter().zip(titles).filter_map(|(entry, title)| {
             let (question, way) = entry.question?;

@@ -119,7 +119,8 @@ impl EntryReader<'_> {
         Some((proposal, MappedValue { text, words, question, count, choice, is_certain, number }))
     }
 
-    /// Reads “Partial” as a status beside other statuses, even if the lowest level has that name, as in the CSF.
+    /// Reads “Partial” as a status beside other statuses, even if the lowest level has that name,
+    /// as in the CSF.
     fn raise_partial(&self, values: &mut [MappedValue]) {
         let Some(scale) = self.main.scale.filter(|it| !levels::has_states(it)) else { return };
         if !values.iter().any(|it| !it.is_certain && levels::by_word(scale, &it.words).is_some()) {
@@ -135,7 +136,8 @@ impl EntryReader<'_> {
         }
     }
 
-    /// Proposes no level of maturity for “Yes” beside an unknown word, which may mean more: “Yes”, “Measured”, “Improving”.
+    /// Proposes no level of maturity for “Yes” beside an unknown word, which may mean more: “Yes”,
+    /// “Measured”, “Improving”.
     fn withhold_yes(&self, values: &mut [MappedValue]) {
         let Some(scale) = self.main.scale else { return };
         let is_status = |text: &str| levels::by_word(scale, text).is_some();
@@ -161,8 +163,8 @@ impl EntryReader<'_> {
         }
     }
 
-    /// Takes the user's scale, or else the one that the table states. The numbers that occur prove none: if they fit the
-    /// framework's own scale, that is proposed, and otherwise nothing is.
+    /// Takes the user's scale, or else the one that the table states. The numbers that occur prove
+    /// none: if they fit the framework's own scale, that is proposed, and otherwise nothing is.
     fn choose_scale(
         &self,
         cells: &[(&Scale, &str)],
@@ -223,7 +225,8 @@ impl EntryReader<'_> {
         })
     }
 
-    /// Returns the scale that the headings of all columns of levels state, or that those above the marks span.
+    /// Returns the scale that the headings of all columns of levels state, or that those above the
+    /// marks span.
     fn stated_scale(&self, main: &Scale) -> Option<SourceScale> {
         let marks = self.mapping.columns_of(&ColumnMeaning::Mark).map(|it| self.table.heading(it));
         let columns = self

@@ -1,5 +1,5 @@
-//! Faults that prevent an import, with remedies. Common ones are variants, so they can be translated; others are
-//! English text.
+//! Faults that prevent an import, with remedies. Common ones are variants, so they can be
+//! translated; others are English text.
 
 use serde::{Serialize, Serializer};
 

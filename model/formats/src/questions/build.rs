@@ -1,4 +1,5 @@
-//! Building a framework pack during an import: nodes, texts, scales, measures, and the report of the import.
+//! Building a framework pack during an import: nodes, texts, scales, measures, and the report of
+//! the import.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -131,7 +132,8 @@ impl PackBuilder {
     /// Checks the pack and returns the imported framework.
     pub(crate) fn finish(mut self) -> Result<ImportedFramework, ImportError> {
         let all = all_nodes(&self.pack);
-        // Some imports have counted the nodes of the source, which can differ from those of the pack.
+        // Some imports have counted the nodes of the source, which can differ from those of the
+        // pack.
         if self.counts.nodes == 0 {
             self.counts.nodes = all.len();
         }
@@ -263,8 +265,8 @@ pub(crate) fn new_node(id: NodeId, kind: &str) -> Node {
     }
 }
 
-/// Returns whether a text marks the place of a withdrawn requirement: it is a word for that, or in any language only a
-/// remark in square brackets.
+/// Returns whether a text marks the place of a withdrawn requirement: it is a word for that, or in
+/// any language only a remark in square brackets.
 pub(crate) fn is_withdrawal(text: &str) -> bool {
     let text = text.trim().trim_end_matches('.').to_lowercase();
     let inside = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
@@ -303,8 +305,8 @@ fn slug_within(text: &str, max_bytes: usize) -> String {
     slug.trim_matches('-').to_owned()
 }
 
-/// Derives the id of a pack from its title. Long titles get a hash, so that titles with different endings have
-/// different ids.
+/// Derives the id of a pack from its title. Long titles get a hash, so that titles with different
+/// endings have different ids.
 pub(crate) fn pack_id(title: &str, fallback: &str) -> Name {
     const MAX_LENGTH: usize = 80;
     let slug = slug_within(title, 2000);
@@ -394,8 +396,8 @@ pub(crate) fn compliance_scale(pack: &mut Pack) -> ScaleId {
 
 /// Sets the level numbers of a scale to those of the source, so that users find the same numbers.
 ///
-/// The scale keeps the default numbers 1, 2, 3 … if a level has no number, a number is too large, or two levels have
-/// the same one.
+/// The scale keeps the default numbers 1, 2, 3 … if a level has no number, a number is too large,
+/// or two levels have the same one.
 pub(crate) fn keep_numbers(scale: &mut Scale, numbers: impl Iterator<Item = Option<usize>>) {
     let numbers: Vec<usize> = numbers.collect::<Option<_>>().unwrap_or_default();
     let different: BTreeSet<usize> = numbers.iter().copied().collect();
@@ -426,8 +428,8 @@ pub(crate) enum ScoringRule {
     Sum,
 }
 
-/// Returns the kind of the top-level nodes, if they all have the same kind and no node below has that kind. Only then
-/// can a measure be defined for exactly these nodes.
+/// Returns the kind of the top-level nodes, if they all have the same kind and no node below has
+/// that kind. Only then can a measure be defined for exactly these nodes.
 fn top_level_kind(pack: &Pack) -> Option<&str> {
     let kind = pack.nodes.first()?.kind.as_str();
     let is_common = pack.nodes.iter().all(|it| it.kind == kind);
@@ -435,7 +437,8 @@ fn top_level_kind(pack: &Pack) -> Option<&str> {
     (is_common && !is_used_below).then_some(kind)
 }
 
-/// Adds the default measures: one for each top-level node, if possible, and one for the whole framework.
+/// Adds the default measures: one for each top-level node, if possible, and one for the whole
+/// framework.
 ///
 /// Questions whose scale lacks the numbers that the rule needs are tagged and don't count.
 pub(crate) fn add_measures(pack: &mut Pack, rule: ScoringRule) {
@@ -499,7 +502,8 @@ fn any_scored(node: &Node, scales: &BTreeMap<ScaleId, bool>) -> bool {
     (node.is_question() && scored) || node.children.iter().any(|it| any_scored(it, scales))
 }
 
-/// Returns a measure that is computed at the nodes that `place` selects, each time from all questions below the node.
+/// Returns a measure that is computed at the nodes that `place` selects, each time from all
+/// questions below the node.
 pub(crate) fn new_measure(id: &'static str, place: RulePlace, rule: ScoringRule) -> Measure {
     let is_share = rule == ScoringRule::Share;
     Measure {

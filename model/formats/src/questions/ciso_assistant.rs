@@ -1,9 +1,10 @@
-//! Import of libraries of CISO Assistant, an open-source program for governance, risk and compliance.
+//! Import of libraries of CISO Assistant, an open-source program for governance, risk and
+//! compliance.
 //!
-//! A library is a YAML file with one or more objects, such as a framework, threats or a risk matrix. A framework consists
-//! of requirements, which can have scores, questions, groups and translations. A requirement is identified by its `urn`;
-//! its `ref_id` is the short reference that people use. A library without a framework is refused with a message that
-//! names its content.
+//! A library is a YAML file with one or more objects, such as a framework, threats or a risk
+//! matrix. A framework consists of requirements, which can have scores, questions, groups and
+//! translations. A requirement is identified by its `urn`; its `ref_id` is the short reference that
+//! people use. A library without a framework is refused with a message that names its content.
 //!
 //! Source: the libraries in <https://github.com/intuitem/ciso-assistant-community>.
 
@@ -26,8 +27,8 @@ use super::{
 };
 use crate::file::{ImportError, ImportProblem, SourceFile, count_text};
 
-/// Keys of a requirement that have an equivalent in packs. `display_mode` isn't listed, so that it is also kept as
-/// original data: packs only have an equivalent for its value `splash`.
+/// Keys of a requirement that have an equivalent in packs. `display_mode` isn't listed, so that it
+/// is also kept as original data: packs only have an equivalent for its value `splash`.
 const MAPPED_KEYS: [&str; 17] = [
     "urn",
     "assessable",
@@ -105,7 +106,8 @@ pub(crate) fn import_library(
     reader.finish()
 }
 
-/// Returns the error for a library without a framework. It names the content that the library has instead.
+/// Returns the error for a library without a framework. It names the content that the library has
+/// instead.
 fn no_framework(file: &SourceFile<'_>, objects: &LocatedValue) -> ImportError {
     let entries = objects.entries().unwrap_or_default();
     let found: Vec<String> = entries.iter().filter_map(describe_other_object).collect();
@@ -117,7 +119,8 @@ fn no_framework(file: &SourceFile<'_>, objects: &LocatedValue) -> ImportError {
     ImportError::NoFramework(ImportProblem::new(file.path, line, what, hint))
 }
 
-/// Describes objects of a library other than frameworks, such as `2 threats`; `None` for frameworks and empty lists.
+/// Describes objects of a library other than frameworks, such as `2 threats`; `None` for frameworks
+/// and empty lists.
 fn describe_other_object(entry: &TableEntry) -> Option<String> {
     let objects = entry.value.items().unwrap_or(std::slice::from_ref(&entry.value));
     if matches!(objects, [] | [LocatedValue { data: ValueData::Null, .. }]) {
@@ -295,7 +298,8 @@ fn keep_unmapped_fields(node: &mut Node, table: &LocatedValue) {
     }
 }
 
-/// Marks the children of a requirement as notes if they can't be assessed and have no children themselves.
+/// Marks the children of a requirement as notes if they can't be assessed and have no children
+/// themselves.
 fn mark_notes(node: &mut Node) {
     for child in &mut node.children {
         mark_notes(child);

@@ -94,7 +94,8 @@ pub(crate) fn import_cprt(
     builder.finish()
 }
 
-/// Sorts the tree, and leaves out the top-level elements that have no requirement below them, with a note.
+/// Sorts the tree, and leaves out the top-level elements that have no requirement below them, with
+/// a note.
 fn arrange_dimensions(nodes: Vec<Node>, builder: &mut PackBuilder) -> Vec<Node> {
     let (mut dimensions, others): (Vec<Node>, Vec<Node>) =
         nodes.into_iter().partition(has_requirement);
@@ -195,7 +196,8 @@ fn without_leading_zeros(id: &str) -> String {
 
 /// Returns the id of each element's parent, by the element's key.
 ///
-/// The parent follows from a relationship, or else is the element with the longest id that the child's id begins with.
+/// The parent follows from a relationship, or else is the element with the longest id that the
+/// child's id begins with.
 fn find_parents<'a>(
     elements: &[CprtElement<'a>],
     relationships: &[LocatedValue],
@@ -243,7 +245,8 @@ fn find_parents<'a>(
     out
 }
 
-/// Returns the kind of element that becomes a question: the first of the known kinds that occurs in the export.
+/// Returns the kind of element that becomes a question: the first of the known kinds that occurs in
+/// the export.
 fn assessed_kind<'a>(elements: &[CprtElement<'a>]) -> Option<&'a str> {
     let kinds: BTreeSet<&str> = elements.iter().map(|it| it.kind).collect();
     let candidates =

@@ -1,4 +1,5 @@
-//! Import of crosswalks from Muster's own files and from CISO Assistant libraries with mapping sets.
+//! Import of crosswalks from Muster's own files and from CISO Assistant libraries with mapping
+//! sets.
 //!
 //! A crosswalk relates the requirements of two frameworks. CISO Assistant calls it a mapping set.
 
@@ -22,8 +23,8 @@ const MUSTER_KEY: &str = "muster_crosswalk";
 /// Keys of the mapping sets of a library.
 const SET_KEYS: [&str; 2] = ["requirement_mapping_set", "requirement_mapping_sets"];
 
-/// Reads the crosswalks of a file. Returns `None` if it has none, or if it also contains a framework and must be
-/// imported as such.
+/// Reads the crosswalks of a file. Returns `None` if it has none, or if it also contains a
+/// framework and must be imported as such.
 ///
 /// # Errors
 ///
@@ -32,8 +33,8 @@ pub fn read_crosswalks(
     file: &SourceFile<'_>,
 ) -> Result<Option<Vec<ImportedCrosswalk>>, ImportError> {
     check_size(file)?;
-    // A quick search avoids parsing large files without crosswalks. Searching for `SET_KEYS[0]` also finds
-    // `SET_KEYS[1]`, its plural.
+    // A quick search avoids parsing large files without crosswalks. Searching for `SET_KEYS[0]`
+    // also finds `SET_KEYS[1]`, its plural.
     let is_candidate = |it: &str| [MUSTER_KEY, SET_KEYS[0]].iter().any(|key| it.contains(key));
     if !std::str::from_utf8(file.bytes).is_ok_and(is_candidate) {
         return Ok(None);

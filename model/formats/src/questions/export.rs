@@ -92,7 +92,8 @@ fn quote_text(text: &str) -> String {
     if is_plain { text.to_owned() } else { yaml_string(text) }
 }
 
-/// Quotes a text for YAML. JSON quotes are valid YAML except for a few characters that must be escaped.
+/// Quotes a text for YAML. JSON quotes are valid YAML except for a few characters that must be
+/// escaped.
 fn yaml_string(text: &str) -> String {
     let json = Value::String(text.to_owned()).to_string();
     let mut out = String::with_capacity(json.len());

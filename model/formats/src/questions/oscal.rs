@@ -1,9 +1,10 @@
 //! Import of catalogs in OSCAL, NIST's format for security controls.
 //!
-//! A catalog lists controls in groups. A control can have controls below it, such as enhancements. Each becomes a
-//! question of its own.
+//! A catalog lists controls in groups. A control can have controls below it, such as enhancements.
+//! Each becomes a question of its own.
 //!
-//! Source: OSCAL 1.1, catalog model, <https://pages.nist.gov/OSCAL-Reference/models/v1.1.2/catalog/json-reference/>.
+//! Source: OSCAL 1.1, catalog model,
+//! <https://pages.nist.gov/OSCAL-Reference/models/v1.1.2/catalog/json-reference/>.
 
 mod markup;
 mod prose;
@@ -47,8 +48,8 @@ struct CatalogReader<'a> {
     builder: PackBuilder,
     params: OscalParameters<'a>,
     scale: ScaleId,
-    /// Whether subcategories without examples count as withdrawn. In the first edition of NIST's Cybersecurity
-    /// Framework 2.0, that is the only sign of a withdrawn subcategory.
+    /// Whether subcategories without examples count as withdrawn. In the first edition of NIST's
+    /// Cybersecurity Framework 2.0, that is the only sign of a withdrawn subcategory.
     withdrawn_without_example: bool,
     /// Number of links to literature, which are left out.
     literature_links: usize,
@@ -135,7 +136,8 @@ impl<'a> CatalogReader<'a> {
         Ok(node)
     }
 
-    /// Returns a unique id for a group. In OSCAL, groups may have no id, and several may have the same title.
+    /// Returns a unique id for a group. In OSCAL, groups may have no id, and several may have the
+    /// same title.
     fn group_id(&mut self, group: &LocatedValue, parent_id: &str) -> String {
         let own = match group.text_at("id") {
             "" => build::slug(group.text_at("title")),
@@ -175,7 +177,8 @@ impl<'a> CatalogReader<'a> {
         }
         self.read_texts(&mut node, value);
         node.status = self.control_status(value, &node);
-        // In SP 800-171, a requirement consists of security requirements and is assessed as a whole.
+        // In SP 800-171, a requirement consists of security requirements and is assessed as a
+        // whole.
         let is_part = kind == "security_requirement" && parent_kind == "requirement";
         // In the Cybersecurity Framework, a category only groups subcategories.
         let is_heading = kind == "category";

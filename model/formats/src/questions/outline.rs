@@ -1,8 +1,10 @@
-//! Frameworks in YAML or JSON with no known format: tables with an id and a name, and lists of such tables in them.
+//! Frameworks in YAML or JSON with no known format: tables with an id and a name, and lists of such
+//! tables in them.
 //!
-//! A *table* is a map of keys and values. Each becomes a node, whose kind is the name of the list that holds it
-//! (`domains`, `objectives`, `practices` …). A table without a list of tables inside can be assessed.
-//! Unknown keys aren't kept: they may hold findings, and a framework is passed on to others.
+//! A *table* is a map of keys and values. Each becomes a node, whose kind is the name of the list
+//! that holds it (`domains`, `objectives`, `practices` …). A table without a list of tables inside
+//! can be assessed. Unknown keys aren't kept: they may hold findings, and a framework is passed on
+//! to others.
 
 use muster_scoring::framework::{
     Node,
@@ -31,7 +33,8 @@ const LEVEL: [&str; 3] = ["level", "mil", "maturity"];
 /// Maximum depth of the tree.
 const MAX_DEPTH: usize = 12;
 
-/// Returns the list of tables that continues the tree inside a table: the most deeply nested one, or else the longest.
+/// Returns the list of tables that continues the tree inside a table: the most deeply nested one,
+/// or else the longest.
 fn inner_list(table: &LocatedValue) -> Option<&TableEntry> {
     let lists = table.entries()?.iter().filter(|it| {
         let items = it.value.items().unwrap_or_default();
@@ -57,7 +60,8 @@ fn tree_height(list: &LocatedValue, depth: usize) -> usize {
     1 + first.map_or(0, |it| tree_height(&it.value, depth + 1))
 }
 
-/// Returns whether this is a tree with at least two levels, or a flat list of several tables with texts.
+/// Returns whether this is a tree with at least two levels, or a flat list of several tables with
+/// texts.
 pub(crate) fn is_outline(tree: &LocatedValue) -> bool {
     inner_list(tree).is_some_and(|list| {
         let items = list.value.items().unwrap_or_default();

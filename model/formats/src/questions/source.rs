@@ -58,7 +58,8 @@ pub(crate) fn read_yaml(
     notes: &mut Vec<SkippedItem>,
 ) -> Result<LocatedValue, ImportError> {
     let text = read_text(file)?;
-    // Generated files may begin with a document of their own about the version. Line numbers stay as they are.
+    // Generated files may begin with a document of their own about the version. Line numbers stay
+    // as they are.
     let split = text
         .trim_start_matches("---")
         .split_once("\n---")

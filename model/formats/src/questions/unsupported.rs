@@ -1,5 +1,5 @@
-//! Recognition of formats that Muster doesn't import, so that they are refused by name. A survey form would otherwise
-//! pass for a list, with its groups and calculations as questions.
+//! Recognition of formats that Muster doesn't import, so that they are refused by name. A survey
+//! form would otherwise pass for a list, with its groups and calculations as questions.
 
 use muster_scoring::framework::parse::tree::LocatedValue;
 
@@ -75,7 +75,8 @@ fn has_dsomm_activities(tree: &LocatedValue) -> bool {
     values(tree).flat_map(values).flat_map(values).any(|it| it.get("uuid").is_some())
 }
 
-/// Returns whether a table is the main sheet of an `XLSForm`. A CSV file has no sheet name, so its rows decide.
+/// Returns whether a table is the main sheet of an `XLSForm`. A CSV file has no sheet name, so its
+/// rows decide.
 fn is_xlsform(table: &SourceTable) -> bool {
     let (Some(kind), Some(_)) = (table.find_column(&["type"]), table.find_column(&["name"])) else {
         return false;

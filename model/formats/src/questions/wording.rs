@@ -1,7 +1,8 @@
-//! Adds the official wording of a framework, which a user imported, to the questions with the same identifiers.
+//! Adds the official wording of a framework, which a user imported, to the questions with the same
+//! identifiers.
 //!
-//! The questions themselves don't change, because their scales and advice are written for them. The official wording is
-//! added at the beginning of the guidance, and stored under the key `official`.
+//! The questions themselves don't change, because their scales and advice are written for them. The
+//! official wording is added at the beginning of the guidance, and stored under the key `official`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,7 +25,8 @@ pub struct FrameworkWithWording {
     pub framework: Framework,
     /// Number of nodes with official wording.
     pub matched: usize,
-    /// Questions of the framework that got no official wording, because the source doesn't have them.
+    /// Questions of the framework that got no official wording, because the source doesn't have
+    /// them.
     pub questions_without_text: Vec<NodeId>,
     /// References or ids of the questions in the source that match no node of the framework.
     pub unmatched_text_ids: Vec<String>,

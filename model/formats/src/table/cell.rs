@@ -12,8 +12,8 @@ pub(crate) fn guard_cell(text: &str) -> String {
     if is_risky(text) { format!("'{text}") } else { text.to_owned() }
 }
 
-/// Returns `text` for a text cell of a workbook, which is never run as a formula. A `'` is added only if the import
-/// would otherwise change the beginning of the text.
+/// Returns `text` for a text cell of a workbook, which is never run as a formula. A `'` is added
+/// only if the import would otherwise change the beginning of the text.
 pub(crate) fn workbook_text(text: &str) -> String {
     let is_kept = unguard_cell(text) == text && !text.starts_with(char::is_whitespace);
     if is_kept { text.to_owned() } else { guard_cell(text) }
@@ -27,16 +27,18 @@ pub(crate) fn unguard_cell(text: &str) -> &str {
     }
 }
 
-/// Characters within a cell after which a spreadsheet with another delimiter would begin a new cell.
+/// Characters within a cell after which a spreadsheet with another delimiter would begin a new
+/// cell.
 const CELL_ENDS: [char; 4] = [';', '\t', '\r', '\n'];
 
-/// Returns whether a cell that begins with this text would be run as a formula. Leading quotation marks are ignored.
+/// Returns whether a cell that begins with this text would be run as a formula. Leading quotation
+/// marks are ignored.
 fn would_run(text: &str) -> bool {
     is_risky(text.trim_start_matches('"'))
 }
 
-/// Adds a `'` before every part of a cell that would run as a formula if the file were split at semicolons, tabs or
-/// line breaks. [`unguard_inside`] removes them.
+/// Adds a `'` before every part of a cell that would run as a formula if the file were split at
+/// semicolons, tabs or line breaks. [`unguard_inside`] removes them.
 fn guard_inside(cell: &str) -> String {
     let mut out = String::with_capacity(cell.len());
     for part in cell.split_inclusive(CELL_ENDS) {
@@ -82,7 +84,8 @@ pub(crate) fn push_record<'a>(out: &mut String, cells: impl Iterator<Item = &'a 
     out.push('\n');
 }
 
-/// Joins a list into one cell, separated by ` | `. Bars and backslashes within items are escaped with `\`.
+/// Joins a list into one cell, separated by ` | `. Bars and backslashes within items are escaped
+/// with `\`.
 pub(crate) fn join_items(items: &[String]) -> String {
     let escaped: Vec<String> =
         items.iter().map(|it| it.replace('\\', "\\\\").replace('|', "\\|")).collect();

@@ -107,7 +107,8 @@ impl Notation {
         Self { is_day_first: unanimous(orders), currency: unanimous(currencies) }
     }
 
-    /// Takes the currency from a heading such as `Cost (£)`, unless a word in it may be a factor, as in `Cost (£ 000)`.
+    /// Takes the currency from a heading such as `Cost (£)`, unless a word in it may be a factor,
+    /// as in `Cost (£ 000)`.
     pub(crate) fn with_heading(self, heading: &str) -> Self {
         let is_neutral = |word: &str| WORDS.beside_cost.split(' ').any(|it| it == word);
         let heading = heading.to_lowercase();

@@ -2,7 +2,8 @@
 
 use muster_base::{language::COMMON_WORDS, time::Date};
 
-/// Parses a day: `2027-01-15`, `15.1.2027`, `15 Jan 2027`. `3/4/2027` could mean two days and is rejected.
+/// Parses a day: `2027-01-15`, `15.1.2027`, `15 Jan 2027`. `3/4/2027` could mean two days and is
+/// rejected.
 pub fn parse_day(text: &str) -> Option<Date> {
     let text = text.trim().to_lowercase();
     let parts: Vec<&str> = text.split(|it: char| !it.is_alphanumeric()).collect();
@@ -18,8 +19,8 @@ pub fn parse_day(text: &str) -> Option<Date> {
         (4, year) => year,
         _ => return None,
     };
-    // If day and month are both numbers, a notation with full stops has the day first. In other notations the order
-    // is only clear if the two are equal or one is above 12.
+    // If day and month are both numbers, a notation with full stops has the day first. In other
+    // notations the order is only clear if the two are equal or one is above 12.
     let (day, month) = match (parse_number(first), parse_number(second)) {
         (Some(day), None) => (day, parse_month(second)?),
         (None, Some(day)) => (day, parse_month(first)?),
@@ -30,7 +31,8 @@ pub fn parse_day(text: &str) -> Option<Date> {
     Date::new(year, month, day)
 }
 
-/// Returns the days that `text` names with the day first, and with the month first. They differ as in `3/4/2027`.
+/// Returns the days that `text` names with the day first, and with the month first. They differ as
+/// in `3/4/2027`.
 pub(crate) fn possible_days(text: &str) -> [Option<Date>; 2] {
     match text.split('/').collect::<Vec<_>>().as_slice() {
         [one, other, year] if one.len() <= 2 => {

@@ -13,7 +13,8 @@ use crate::file::{
     fault::{ImportFault, ImportHint},
 };
 
-/// Possible delimiters. If two occur equally often, the one listed first is used, because it is rarer in ordinary text.
+/// Possible delimiters. If two occur equally often, the one listed first is used, because it is
+/// rarer in ordinary text.
 const DELIMITERS: [u8; 4] = [b'\t', b';', b',', b'|'];
 
 /// Decoded text of a file.
@@ -24,8 +25,8 @@ pub(crate) struct DecodedText<'a> {
     pub(crate) guessed_encoding: Option<&'static str>,
 }
 
-/// Decodes a file. It can be UTF-8, UTF-16 with a byte order mark, or a legacy encoding such as Windows-1252, which
-/// spreadsheets still write.
+/// Decodes a file. It can be UTF-8, UTF-16 with a byte order mark, or a legacy encoding such as
+/// Windows-1252, which spreadsheets still write.
 pub(crate) fn decode<'a>(file: &SourceFile<'a>) -> Result<DecodedText<'a>, ImportError> {
     let broken = |line, what: ImportFault, hint: ImportHint| {
         Err(ImportError::Broken(ImportProblem::new(file.path, line, what, hint)))
@@ -79,8 +80,8 @@ fn decode_legacy(bytes: &[u8]) -> Option<(String, &'static str)> {
     is_text.then(|| (text.into_owned(), encoding.name()))
 }
 
-/// Removes a first line like `sep=;`, which tells Excel the delimiter, and returns that delimiter with the remaining
-/// text.
+/// Removes a first line like `sep=;`, which tells Excel the delimiter, and returns that delimiter
+/// with the remaining text.
 pub(crate) fn declared_delimiter(text: &str) -> (Option<u8>, &str) {
     let (first, rest) = text.split_once('\n').unwrap_or((text, ""));
     let declared = first.trim_end_matches('\r').trim_matches('"');
@@ -155,7 +156,8 @@ pub(crate) fn find_unclosed_quote(text: &str, delimiter: u8) -> Option<u32> {
     None
 }
 
-/// Determines the lines of CSV records. The CSV library itself miscounts lines that end with `\r\n`.
+/// Determines the lines of CSV records. The CSV library itself miscounts lines that end with
+/// `\r\n`.
 pub(crate) struct LineCounter<'a> {
     /// Text from `offset` on.
     rest: &'a str,

@@ -16,7 +16,8 @@ pub(crate) struct LevelHeading<'a> {
 }
 
 impl<'a> LevelHeading<'a> {
-    /// Parses a heading, label or cell. Returns `None` for amounts such as “5 days”, “1–2” or “10 %”.
+    /// Parses a heading, label or cell. Returns `None` for amounts such as “5 days”, “1–2” or “10
+    /// %”.
     pub(crate) fn parse(text: &'a str) -> Option<Self> {
         let is_digit = |it: char| it.is_ascii_digit();
         let text = text.trim();

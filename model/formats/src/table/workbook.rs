@@ -1,7 +1,7 @@
 //! Reading tables from XLSX, XLS and ODS workbooks, and writing them as XLSX.
 //!
-//! XLSX and ODS files are ZIP archives of XML files. [`inspect`] checks them within limits before they are read. The cells
-//! of all three formats count against one [`WorkbookBudget`].
+//! XLSX and ODS files are ZIP archives of XML files. [`inspect`] checks them within limits before
+//! they are read. The cells of all three formats count against one [`WorkbookBudget`].
 
 mod comments;
 mod inspect;
@@ -29,11 +29,13 @@ use crate::file::{
 
 /// Maximum amount of text in all cells, in bytes.
 const MAX_TEXT: usize = 32 << 20;
-/// Maximum number of stored cells. This includes the empty cells before the last filled one of each row.
+/// Maximum number of stored cells. This includes the empty cells before the last filled one of each
+/// row.
 const MAX_STORED_CELLS: usize = 2 * MAX_CELLS;
 /// Number of columns that are read.
 const MAX_COLUMN: u32 = 2000;
-/// Maximum number of bytes read for all sheets. Several sheets may refer to the same file of the archive.
+/// Maximum number of bytes read for all sheets. Several sheets may refer to the same file of the
+/// archive.
 const MAX_READ: u64 = 2 << 30;
 /// Maximum number of cells with an error or an uncomputed formula that are recorded for each sheet.
 const MAX_FAULTY: usize = 1000;

@@ -4,7 +4,8 @@ use expect_test::expect;
 
 use super::{check, import_text};
 
-/// Writes an export. An element is given as type, id, title and text; a relationship as parent and child.
+/// Writes an export. An element is given as type, id, title and text; a relationship as parent and
+/// child.
 fn export(elements: &[[&str; 4]], relationships: &[[&str; 2]]) -> String {
     let elements: Vec<String> = elements
         .iter()

@@ -1,4 +1,5 @@
-//! Tests of damaged files in every format: cut off, in another encoding, with duplicate ids or circular references.
+//! Tests of damaged files in every format: cut off, in another encoding, with duplicate ids or
+//! circular references.
 //!
 //! Each gives the same framework as the undamaged file, or one error with its place and a hint.
 
@@ -38,7 +39,8 @@ fn samples() -> Vec<(&'static str, TextFile)> {
     ]
 }
 
-/// Imports each sample after damaging it. Calls `check_result` with the name of the format, the path and the result.
+/// Imports each sample after damaging it. Calls `check_result` with the name of the format, the
+/// path and the result.
 fn import_damaged(
     damage: impl Fn(&[u8]) -> Vec<u8>,
     mut check_result: impl FnMut(&str, &str, Result<ImportedFramework, ImportError>),

@@ -11,8 +11,8 @@ use muster_scoring::{
 use super::import_text;
 use crate::questions::ImportedFramework;
 
-/// Answers every question, and returns the overall measure. `choose` returns the index of the answer among this number
-/// of options.
+/// Answers every question, and returns the overall measure. `choose` returns the index of the
+/// answer among this number of options.
 fn overall_score(framework: &Framework, choose: impl Fn(usize) -> usize) -> String {
     let member = MemberId::from_bytes([1; 16]);
     let mut inputs = ScoringInputs::new("2026-11-21".parse().unwrap());

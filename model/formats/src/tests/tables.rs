@@ -64,8 +64,8 @@ fn columns_that_describe_levels_become_the_scale() {
     assert_eq!(descriptions(1), ["Nobody", "", "Everybody"]);
 }
 
-/// Imports a list with these headings for levels. Returns the numbers and labels of its levels, lowest first, and the
-/// framework.
+/// Imports a list with these headings for levels. Returns the numbers and labels of its levels,
+/// lowest first, and the framework.
 fn import_levels(headings: &str) -> (Vec<usize>, Vec<String>, Framework) {
     let cells: Vec<String> = headings.split(',').map(|it| format!("as in {it}")).collect();
     let text = format!("Question,{headings}\nIs there a policy?,{}\n", cells.join(","));

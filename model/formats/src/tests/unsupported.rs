@@ -1,4 +1,5 @@
-//! Tests that well-known formats without an importer are refused by name, and not read as something else.
+//! Tests that well-known formats without an importer are refused by name, and not read as something
+//! else.
 
 use super::*;
 

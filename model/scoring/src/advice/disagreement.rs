@@ -32,11 +32,11 @@ pub struct Disagreement {
     pub median: Option<Exact>,
     /// Numbers of the lowest and the highest level; `None` with fewer than two respondents.
     pub range: Option<(Exact, Exact)>,
-    /// Interquartile range: difference between the upper and the lower quartile; `None` with fewer than two
-    /// respondents.
+    /// Interquartile range: difference between the upper and the lower quartile; `None` with fewer
+    /// than two respondents.
     pub iqr: Option<Exact>,
-    /// Whether the lowest and the highest answer, if each were the only one, would lead to different tiers. Where there is
-    /// no overall tier, those of the dimensions count.
+    /// Whether the lowest and the highest answer, if each were the only one, would lead to
+    /// different tiers. Where there is no overall tier, those of the dimensions count.
     pub splits_tier: bool,
     /// Set if some answers reach the level that is expected, and others fall short of it.
     pub splits_goal: Option<GoalSplit>,
@@ -46,7 +46,8 @@ pub struct Disagreement {
     pub unsure: usize,
     /// Number of respondents who answered “not applicable”; 0 if no level was chosen.
     pub not_applicable: usize,
-    /// Whether the answers exclude a control from a Statement of Applicability, which needs a justification for that.
+    /// Whether the answers exclude a control from a Statement of Applicability, which needs a
+    /// justification for that.
     pub is_exclusion: bool,
 }
 
@@ -56,7 +57,8 @@ pub struct GoalSplit {
     pub is_essential: bool,
     /// Whether the headline is a score or a count, which every question moves.
     pub moves_headline: bool,
-    /// Number of questions that rank as greater gaps, by their rating or by some answers. Evenly split ones aren't counted, because they can go either way.
+    /// Number of questions that rank as greater gaps, by their rating or by some answers. Evenly
+    /// split ones aren't counted, because they can go either way.
     pub greater_gaps: usize,
 }
 
@@ -66,7 +68,8 @@ impl Disagreement {
         self.range.as_ref().is_some_and(|(low, high)| low != high)
     }
 
-    /// Returns whether two people answered, so far apart that their median is a level which neither chose.
+    /// Returns whether two people answered, so far apart that their median is a level which neither
+    /// chose.
     pub fn is_median_unchosen(&self) -> bool {
         self.n == 2 && self.range.as_ref().is_some_and(|(low, high)| high - low >= Exact::whole(2))
     }
@@ -103,11 +106,12 @@ pub struct RespondentChoice {
     pub value: Option<Exact>,
 }
 
-/// Returns all answered questions, those that most need discussion first. Agreed answers are ignored, so that one
-/// decision doesn't change the standing of other questions.
+/// Returns all answered questions, those that most need discussion first. Agreed answers are
+/// ignored, so that one decision doesn't change the standing of other questions.
 ///
-/// Questions whose answers lead to different tiers come first. Then they are sorted by range relative to the scale, by
-/// interquartile range, by the number of respondents without a level, and by the order of the framework.
+/// Questions whose answers lead to different tiers come first. Then they are sorted by range
+/// relative to the scale, by interquartile range, by the number of respondents without a level, and
+/// by the order of the framework.
 pub fn find_disagreements(framework: &Framework, inputs: &ScoringInputs) -> Vec<Disagreement> {
     let mut as_answered = inputs.clone();
     as_answered.agreed.clear();
@@ -147,7 +151,8 @@ pub fn find_disagreements(framework: &Framework, inputs: &ScoringInputs) -> Vec<
     all
 }
 
-/// Returns the position of the main ladder, or those of all ladders if the framework has no overall tier.
+/// Returns the position of the main ladder, or those of all ladders if the framework has no overall
+/// tier.
 fn headline_ladders(framework: &Framework) -> Vec<usize> {
     let ladders = &framework.pack().ladders;
     match ladders.iter().position(|it| it.at == RulePlace::Root) {
@@ -180,8 +185,8 @@ fn mark_goal_splits(framework: &Framework, inputs: &ScoringInputs, all: &mut [Di
     }
 }
 
-/// Returns whether two answers, if each were the only one, lead to different rungs on any of `ladders`.
-/// `position` is that of their question. `live` is restored afterwards.
+/// Returns whether two answers, if each were the only one, lead to different rungs on any of
+/// `ladders`. `position` is that of their question. `live` is restored afterwards.
 fn splits_tier(
     live: &mut LiveScoring<'_>,
     inputs: &ScoringInputs,
@@ -292,8 +297,8 @@ fn sorted_values(choices: &[RespondentChoice]) -> Vec<Exact> {
     values
 }
 
-/// Returns the lower and upper quartile of `sorted`: the medians of its halves. The middle element of an odd count is
-/// in neither half, unlike in Tukey's hinges.
+/// Returns the lower and upper quartile of `sorted`: the medians of its halves. The middle element
+/// of an odd count is in neither half, unlike in Tukey's hinges.
 fn quartiles(sorted: &[Exact]) -> Option<(Exact, Exact)> {
     if sorted.len() < 2 {
         return None;

@@ -1,5 +1,5 @@
-//! The next rung of each ladder with the questions that it requires, and the result at the targets. The glossary in
-//! `ARCHITECTURE.md` explains measures, ladders and rungs.
+//! The next rung of each ladder with the questions that it requires, and the result at the targets.
+//! The glossary in `ARCHITECTURE.md` explains measures, ladders and rungs.
 
 use std::collections::BTreeSet;
 
@@ -37,11 +37,13 @@ pub struct NextRung {
     pub meaning: String,
     /// Conditions that don't hold.
     pub conditions: Vec<ConditionOutcome>,
-    /// Questions that these conditions require and that aren't met yet, in the order of the framework.
+    /// Questions that these conditions require and that aren't met yet, in the order of the
+    /// framework.
     pub questions: Vec<NodeId>,
 }
 
-/// Returns the next rung of each cumulative ladder for the whole framework. If it has no ladder, those of its nodes count.
+/// Returns the next rung of each cumulative ladder for the whole framework. If it has no ladder,
+/// those of its nodes count.
 ///
 /// `outcome` must be the result of `inputs`.
 pub fn find_next_rungs(
@@ -59,7 +61,8 @@ pub fn find_next_rungs(
     ladders.filter_map(|it| finder.next_rung(it)).collect()
 }
 
-/// Returns the result that all questions would have at their targets. `outcome` must be the result of `inputs`.
+/// Returns the result that all questions would have at their targets. `outcome` must be the result
+/// of `inputs`.
 pub fn outcome_at_targets(
     framework: &Framework,
     inputs: &ScoringInputs,
@@ -131,7 +134,8 @@ impl<'a> RungFinder<'a> {
         })
     }
 
-    /// Returns the unmet questions that a rung requires at `node_index`. `ladder` and `rung` are positions.
+    /// Returns the unmet questions that a rung requires at `node_index`. `ladder` and `rung` are
+    /// positions.
     fn questions_for_rung(&self, ladder: usize, rung: usize, node_index: usize) -> BTreeSet<usize> {
         let ladders = &self.framework.pack().ladders;
         let conditions = ladders.get(ladder).and_then(|it| it.rungs.get(rung));
@@ -143,7 +147,8 @@ impl<'a> RungFinder<'a> {
         failing.flat_map(|(it, _)| self.questions_for_condition(it, ladder, node_index)).collect()
     }
 
-    /// Returns the unmet questions that `condition` of the ladder at position `ladder_index` requires at `node_index`.
+    /// Returns the unmet questions that `condition` of the ladder at position `ladder_index`
+    /// requires at `node_index`.
     fn questions_for_condition(
         &self,
         condition: &Condition,
@@ -185,11 +190,11 @@ impl<'a> RungFinder<'a> {
         }
     }
 
-    /// Returns the unmet questions that the ladder `id` requires for its rungs up to `min`, at the nodes that
-    /// `nodes_of` returns.
+    /// Returns the unmet questions that the ladder `id` requires for its rungs up to `min`, at the
+    /// nodes that `nodes_of` returns.
     ///
-    /// `ladder_index` is the position of the ladder that refers to `id`. It may only refer to ladders listed before it,
-    /// which also ends the recursion.
+    /// `ladder_index` is the position of the ladder that refers to `id`. It may only refer to
+    /// ladders listed before it, which also ends the recursion.
     fn questions_up_to_rung(
         &self,
         id: &LadderId,
@@ -208,8 +213,8 @@ impl<'a> RungFinder<'a> {
         nodes_of(ladder).into_iter().flat_map(questions_at).collect()
     }
 
-    /// Returns the questions that are unanswered or below `limit`, if the measure is the minimum of its questions. With
-    /// other operators, such as a mean, no specific question is required.
+    /// Returns the questions that are unanswered or below `limit`, if the measure is the minimum of
+    /// its questions. With other operators, such as a mean, no specific question is required.
     fn questions_below_limit(
         &self,
         measure: &MeasureId,

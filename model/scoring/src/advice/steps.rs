@@ -1,11 +1,11 @@
 //! Steps to a higher rung: better answers that together reach it.
 //!
-//! The steps begin with one level for each critical or high gap, whether the rung needs it or not. So they aren't the
-//! shortest way.
+//! The steps begin with one level for each critical or high gap, whether the rung needs it or not.
+//! So they aren't the shortest way.
 //!
-//! The search for the others starts with every question at its highest level, and takes back all that the rung doesn't
-//! need. The least urgent levels go first, so the steps that remain close the worst gaps. It only asks whether the rung is
-//! reached, and so works for any rules.
+//! The search for the others starts with every question at its highest level, and takes back all
+//! that the rung doesn't need. The least urgent levels go first, so the steps that remain close the
+//! worst gaps. It only asks whether the rung is reached, and so works for any rules.
 //!
 //! **Invariant:** the steps were tried together, and reached the rung.
 
@@ -26,13 +26,14 @@ use crate::{
 /// Maximum number of questions that are searched. The time grows with its square.
 const MAX_QUESTIONS: usize = 500;
 
-/// Returns changes of answers with which the first ladder at each of `places` reaches the rung at `rank`.
+/// Returns changes of answers with which the first ladder at each of `places` reaches the rung at
+/// `rank`.
 ///
-/// A place is a node, or `None` for the whole framework. `ranked` are the rated questions of `inputs`, and give the changes
-/// their order.
+/// A place is a node, or `None` for the whole framework. `ranked` are the rated questions of
+/// `inputs`, and give the changes their order.
 ///
-/// Returns `None` if no answers reach the rung, for example because it needs a fact, if there are too many questions, or
-/// if groups are rated as a whole.
+/// Returns `None` if no answers reach the rung, for example because it needs a fact, if there are
+/// too many questions, or if groups are rated as a whole.
 pub fn steps_to_rung(
     framework: &Framework,
     inputs: &ScoringInputs,
@@ -109,7 +110,8 @@ impl<'a> Search<'a> {
         for question in questions {
             let standing = find_standing(ranked, question.id);
             for level in question.reached.unwrap_or(0)..question.levels.len() {
-                // A step is as urgent as the level that it leaves. An unrated question that the rung needs goes last.
+                // A step is as urgent as the level that it leaves. An unrated question that the
+                // rung needs goes last.
                 let urgency = standing.map(|it| it.rank_at(level.saturating_sub(1)));
                 levels.push((urgency, question, level));
             }
@@ -128,7 +130,8 @@ impl<'a> Search<'a> {
         Some(self.changes)
     }
 
-    /// Makes those of `reductions`, in their order, that keep the rung reached. Trying many at once saves most trials.
+    /// Makes those of `reductions`, in their order, that keep the rung reached. Trying many at once
+    /// saves most trials.
     fn reduce(&mut self, reductions: &[(&'a TrialQuestion<'a>, Reduction)]) {
         let mut reduced = self.changes.clone();
         for (question, reduction) in reductions {

@@ -1,4 +1,5 @@
-//! Check that an answer fits its question: a valid level, number or text, within the limits of length.
+//! Check that an answer fits its question: a valid level, number or text, within the limits of
+//! length.
 
 use muster_base::{
     exact::Exact,
@@ -36,7 +37,8 @@ pub enum AnswerError {
     NotApplicableDenied(NodeId),
     /// Not applicable without a reason.
     NoReason(NodeId),
-    /// The answer to an open question isn't of the kind that it accepts: text, a number, or a share from 0 to 100.
+    /// The answer to an open question isn't of the kind that it accepts: text, a number, or a share
+    /// from 0 to 100.
     WrongKindOfInput(NodeId, AcceptedInput),
     /// A text is too long.
     TooLong(NodeId, AnswerPart),

@@ -1,11 +1,11 @@
 //! Evidence for an answer: a text, a link, or a file that is exchanged in sealed form.
 //!
-//! Each piece of evidence is stored as one text. Plain texts and links are stored as typed. Files, and evidence with a
-//! kind or date, are stored as `muster-evidence/1` followed by a JSON object. Older versions of Muster treat that as
-//! text.
+//! Each piece of evidence is stored as one text. Plain texts and links are stored as typed. Files,
+//! and evidence with a kind or date, are stored as `muster-evidence/1` followed by a JSON object.
+//! Older versions of Muster treat that as text.
 //!
-//! **Invariant:** only [`Evidence::stored_text`], [`FileRef::key`] and binary formats contain the key of a file. Display,
-//! debug output and JSON never do.
+//! **Invariant:** only [`Evidence::stored_text`], [`FileRef::key`] and binary formats contain the
+//! key of a file. Display, debug output and JSON never do.
 
 use std::fmt;
 
@@ -85,8 +85,8 @@ impl Evidence {
         Self(text.into())
     }
 
-    /// Returns evidence for an attached file. `kind` is the framework's name for this kind of evidence, and may be empty.
-    /// `date` is the day it documents.
+    /// Returns evidence for an attached file. `kind` is the framework's name for this kind of
+    /// evidence, and may be empty. `date` is the day it documents.
     pub fn of_file(mut file: FileRef, kind: &str, date: Option<Date>) -> Self {
         file.name = printable_name(&file.name);
         StructuredEvidence { file: Some(file), link: None, kind: printable_name(kind), date }
@@ -148,8 +148,8 @@ impl Evidence {
         self.structured()?.file
     }
 
-    /// Returns whether the text only names an attached file, as in an exported sheet: `minutes.pdf (file 1a2b3c4d, 14
-    /// KiB)`.
+    /// Returns whether the text only names an attached file, as in an exported sheet:
+    /// `minutes.pdf (file 1a2b3c4d, 14 KiB)`.
     pub fn names_file(&self) -> bool {
         let begins_with_short_id = |text: &str| {
             text.get(..8).is_some_and(|id| id.bytes().all(|byte| byte.is_ascii_hexdigit()))
@@ -163,7 +163,8 @@ impl Evidence {
         self.structured().map(|it| it.kind).unwrap_or_default()
     }
 
-    /// Returns whether it is of this `kind`, ignoring case and treating spaces, hyphens and underscores alike.
+    /// Returns whether it is of this `kind`, ignoring case and treating spaces, hyphens and
+    /// underscores alike.
     pub fn is_of_kind(&self, kind: &str) -> bool {
         let normalise = |it: &str| it.trim().to_lowercase().replace([' ', '_'], "-");
         normalise(&self.kind()) == normalise(kind)
@@ -174,8 +175,8 @@ impl Evidence {
         self.structured()?.date
     }
 
-    /// Replaces each of `pieces` by the piece in `stored` with the same printed text. An imported sheet contains
-    /// evidence as printed, so the keys of its files are missing.
+    /// Replaces each of `pieces` by the piece in `stored` with the same printed text. An imported
+    /// sheet contains evidence as printed, so the keys of its files are missing.
     pub fn restore_keys(pieces: &mut [Self], stored: &[Self]) {
         for piece in pieces {
             let printed = piece.to_string();
@@ -278,7 +279,8 @@ fn is_link(text: &str) -> bool {
     ["https://", "http://"].iter().any(|it| text.len() > it.len() && text.starts_with(it))
 }
 
-/// Returns the last part of a path without control and text direction characters, cut to [`MAX_NAME`] characters.
+/// Returns the last part of a path without control and text direction characters, cut to
+/// [`MAX_NAME`] characters.
 fn printable_name(name: &str) -> String {
     let last = name.rsplit(['/', '\\']).next().unwrap_or_default();
     let is_visible = |it: &char| {

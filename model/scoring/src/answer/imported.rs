@@ -1,7 +1,8 @@
 //! The numbers of an imported review, on the scale of its source.
 //!
-//! A number keeps its exact place between the lowest and the highest level, so that no gap is lost in the conversion.
-//! Lanes and targets hold whole levels: the one that a score has reached, and the first one that meets a target.
+//! A number keeps its exact place between the lowest and the highest level, so that no gap is lost
+//! in the conversion. Lanes and targets hold whole levels: the one that a score has reached, and
+//! the first one that meets a target.
 
 use std::collections::BTreeMap;
 
@@ -71,7 +72,8 @@ impl SourceNumbers {
         scale.levels().filter(|it| it.value <= value).last()
     }
 
-    /// Returns the place of `number` among the numbers of the levels, such as 2.5; `None` if it is exactly a level.
+    /// Returns the place of `number` among the numbers of the levels, such as 2.5; `None` if it is
+    /// exactly a level.
     pub fn between_levels(&self, scale: &Scale, number: &Exact) -> Option<Exact> {
         let value = self.value_on(scale, number)?;
         let is_level = scale.levels().any(|it| it.value.as_ref() == Some(&value));

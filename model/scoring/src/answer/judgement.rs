@@ -1,7 +1,9 @@
-//! The facilitator's judgement of a review: checks, questions that are left out, and what a report says about its authors.
+//! The facilitator's judgement of a review: checks, questions that are left out, and what a report
+//! says about its authors.
 //!
-//! Each part is a [setting](super::setting::Setting::Judgement), so it is merged, signed and frozen by the closing like
-//! the others. Format 3 also stored the summary, findings and copies from the previous review here. Those are only read.
+//! Each part is a [setting](super::setting::Setting::Judgement), so it is merged, signed and frozen
+//! by the closing like the others. Format 3 also stored the summary, findings and copies from the
+//! previous review here. Those are only read.
 //!
 //! **Invariant:** these types are stored as JSON. Released variants keep their names and fields.
 
@@ -26,8 +28,8 @@ use crate::answer::AnswerValue;
 pub enum JudgementKey {
     /// Its value is a [`JudgementValue::Summary`], or [`JudgementValue::Removed`] to have none.
     Summary,
-    /// Its value is a [`JudgementValue::Finding`] or [`JudgementValue::Removed`]. A finding that began as a suggestion
-    /// has the id of its question.
+    /// Its value is a [`JudgementValue::Finding`] or [`JudgementValue::Removed`]. A finding that
+    /// began as a suggestion has the id of its question.
     Finding(Name),
     /// The author of the report, as a text.
     PreparedBy,
@@ -39,11 +41,13 @@ pub enum JudgementKey {
     Source,
     /// The check of a question. [`JudgementValue::Removed`] withdraws an earlier one.
     Check(NodeId),
-    /// The wording of a question as a strength, as a text; or [`JudgementValue::Removed`] to hide it.
+    /// The wording of a question as a strength, as a text; or [`JudgementValue::Removed`] to hide
+    /// it.
     Strength(NodeId),
     /// The answers to an open question that the report quotes.
     Quotations(NodeId),
-    /// A part that is carried over from the previous review. The review's own entry for it takes precedence.
+    /// A part that is carried over from the previous review. The review's own entry for it takes
+    /// precedence.
     Carried(CarriedKey),
     /// The workspace from which the review was copied.
     Origin,
@@ -115,7 +119,8 @@ impl JudgementValue {
     }
 }
 
-/// The original of a review that was copied from another workspace, as stated by the member who copied it.
+/// The original of a review that was copied from another workspace, as stated by the member who
+/// copied it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ReviewOrigin {
     /// Name of that workspace.
@@ -222,7 +227,8 @@ pub enum CarriedContent {
         finding: Finding,
         /// Its severity last time, also if that was Muster's suggestion.
         severity: Severity,
-        /// Its questions that failed a check. No answer raises their ratings until the finding is resolved.
+        /// Its questions that failed a check. No answer raises their ratings until the finding is
+        /// resolved.
         failed_checks: BTreeSet<NodeId>,
         /// Position of the level that its first question had when that was last rated.
         level: Option<usize>,
@@ -231,12 +237,14 @@ pub enum CarriedContent {
     List {
         /// The highest number that a finding of the series has had.
         last_number: usize,
-        /// Questions that were turned down as findings, with the position of their level at the time.
+        /// Questions that were turned down as findings, with the position of their level at the
+        /// time.
         dismissed: BTreeMap<NodeId, usize>,
     },
 }
 
-/// A finding. Where a text is empty or the severity is `None`, Muster's suggestion for the first question applies.
+/// A finding. Where a text is empty or the severity is `None`, Muster's suggestion for the first
+/// question applies.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Finding {
     /// Place in the list, the lowest first. Equal ones are ordered by their ids.

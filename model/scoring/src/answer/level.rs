@@ -1,6 +1,7 @@
 //! The *level* of an answer: all of it that scores, without anything that its author typed.
 //!
-//! Some rules ask whether there is a reason or evidence. So a level keeps a placeholder for each such text.
+//! Some rules ask whether there is a reason or evidence. So a level keeps a placeholder for each
+//! such text.
 //!
 //! **Invariant:** an answer and its level score the same.
 
@@ -26,7 +27,8 @@ impl AnswerValue {
 }
 
 impl Answer {
-    /// Returns the level of this answer to `question`. It depends on the note only if a rule asks for one.
+    /// Returns the level of this answer to `question`. It depends on the note only if a rule asks
+    /// for one.
     #[must_use]
     pub fn to_level(&self, framework: &Framework, question: &NodeId) -> Self {
         let mut level = self.with_placeholders();

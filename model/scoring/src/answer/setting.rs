@@ -1,10 +1,11 @@
-//! Settings that facilitators make for a review: targets, baselines that narrow the framework, and facts, which are
-//! numbers counted outside the questions.
+//! Settings that facilitators make for a review: targets, baselines that narrow the framework, and
+//! facts, which are numbers counted outside the questions.
 //!
 //! Their [judgement](super::judgement) is stored in the same way.
 //!
-//! A setting applies from the review in which it was made, or from the first one. Later reviews inherit it; earlier
-//! ones don't change. Facts and quotations are exceptions: they belong to one review.
+//! A setting applies from the review in which it was made, or from the first one. Later reviews
+//! inherit it; earlier ones don't change. Facts and quotations are exceptions: they belong to one
+//! review.
 
 pub mod supported;
 
@@ -28,8 +29,8 @@ use crate::framework::{Framework, Node};
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum TargetLevel {
-    /// An option of a question's scale. Set for a group, it is the target of every question below that has this option and
-    /// no nearer target.
+    /// An option of a question's scale. Set for a group, it is the target of every question below
+    /// that has this option and no nearer target.
     Option(OptionId),
     /// A rung of the node's ladder.
     Rung(RungId),
@@ -142,7 +143,8 @@ pub struct ReviewSettings {
     pub targets: BTreeMap<NodeId, EffectiveSetting<TargetLevel>>,
     /// The facilitator's judgement.
     pub judgement: BTreeMap<JudgementKey, EffectiveSetting<JudgementValue>>,
-    /// Targets at the closing of the review, if they were changed since. They are only shown; gaps use the current ones.
+    /// Targets at the closing of the review, if they were changed since. They are only shown; gaps
+    /// use the current ones.
     pub targets_at_closing: Option<BTreeMap<NodeId, TargetLevel>>,
 }
 
@@ -153,7 +155,8 @@ impl ReviewSettings {
         setting.unwrap_or_default()
     }
 
-    /// Returns the questions that are left out, each with its reason. Those outside an imported file's scope have none.
+    /// Returns the questions that are left out, each with its reason. Those outside an imported
+    /// file's scope have none.
     pub fn left_out(&self) -> BTreeMap<&NodeId, Option<&str>> {
         let mut questions = BTreeMap::new();
         if let Some(JudgementValue::Questions(ids)) = self.judged(&JudgementKey::OutOfScope) {
@@ -222,7 +225,8 @@ impl ReviewSettings {
         }
     }
 
-    /// Returns a part that is carried over from the previous review, even if this review replaced it.
+    /// Returns a part that is carried over from the previous review, even if this review replaced
+    /// it.
     pub fn carried(&self, key: CarriedKey) -> Option<&Carried> {
         let JudgementValue::Carried(it) = self.judged(&JudgementKey::Carried(key))? else {
             return None;
@@ -260,7 +264,8 @@ impl ReviewSettings {
         checks
     }
 
-    /// Returns the checks of `question` that were recorded at the same time as the one in [`Self::checks`].
+    /// Returns the checks of `question` that were recorded at the same time as the one in
+    /// [`Self::checks`].
     pub fn rival_checks(&self, question: &NodeId) -> impl Iterator<Item = &Check> + use<'_> {
         let setting = self.judgement.get(&JudgementKey::Check(question.clone()));
         let values = setting.into_iter().flat_map(|it| &it.conflicting_values);

@@ -1,4 +1,5 @@
-//! Facts about the shipped frameworks that matter only for asking. They lie beside the packs, so they hold for every edition.
+//! Facts about the shipped frameworks that matter only for asking. They lie beside the packs, so
+//! they hold for every edition.
 
 use std::{collections::BTreeMap, sync::LazyLock};
 

@@ -1,7 +1,7 @@
 //! Canonical bytes of a pack, from which its hash is computed.
 //!
-//! They are JSON with sorted keys, without spaces, and with exact numbers in their shortest form. Lists keep their
-//! order.
+//! They are JSON with sorted keys, without spaces, and with exact numbers in their shortest form.
+//! Lists keep their order.
 
 use muster_base::{
     encoding::{to_json, to_json_value},

@@ -108,7 +108,8 @@ pub(super) fn check_pack(pack: &Pack, problems: &mut PackProblems<'_>) {
     check.check_ladders();
 }
 
-/// Checks the size of the tree and of the ladders. Returns `false` if the pack is too large for further checks.
+/// Checks the size of the tree and of the ladders. Returns `false` if the pack is too large for
+/// further checks.
 fn check_size(pack: &Pack, problems: &mut PackProblems<'_>) -> bool {
     let mut count = 0;
     let mut level: Vec<&Node> = pack.nodes.iter().collect();
@@ -140,7 +141,8 @@ fn check_size(pack: &Pack, problems: &mut PackProblems<'_>) -> bool {
     true
 }
 
-/// Counts conditions including nested ones. Returns more than the limit if they are nested too deeply.
+/// Counts conditions including nested ones. Returns more than the limit if they are nested too
+/// deeply.
 fn count_conditions(list: &[Condition], depth: usize) -> usize {
     if depth > MAX_ANY_OF {
         return MAX_CONDITIONS + 1;
@@ -151,7 +153,8 @@ fn count_conditions(list: &[Condition], depth: usize) -> usize {
     list.len() + inner.sum::<usize>()
 }
 
-/// Pack to check, with the problems found so far. The modules below add checks for one part of a pack each.
+/// Pack to check, with the problems found so far. The modules below add checks for one part of a
+/// pack each.
 struct PackChecker<'a, 'p, 't> {
     flat: &'a FlatFramework<'a>,
     /// Tags of all nodes.
@@ -282,8 +285,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Refuses misspelled keys of the format. Other unknown keys are kept: they hold data of the source that the pack
-    /// was imported from.
+    /// Refuses misspelled keys of the format. Other unknown keys are kept: they hold data of the
+    /// source that the pack was imported from.
     fn check_extra_keys(&mut self, path: &ValuePath, extra: &ExtraKeys, known: &[&str]) {
         for key in extra.keys() {
             if let Some(meant) = known.iter().find(|it| is_misspelled(key, it)) {
@@ -306,8 +309,8 @@ impl<'a> PackChecker<'a, '_, '_> {
     }
 }
 
-/// Returns whether `key` is a misspelled `known`: with other case or separators, or with one letter wrong, missing,
-/// added or swapped.
+/// Returns whether `key` is a misspelled `known`: with other case or separators, or with one letter
+/// wrong, missing, added or swapped.
 fn is_misspelled(key: &str, known: &str) -> bool {
     let key: Vec<char> = key.to_lowercase().replace(['-', ' '], "_").chars().collect();
     let known: Vec<char> = known.chars().collect();

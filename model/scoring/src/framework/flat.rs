@@ -1,8 +1,9 @@
 //! Nodes of a framework as a list, for fast access during scoring.
 //!
-//! A *node index* is the position of a node in this list, or [`FlatFramework::root`] for the whole framework. Measures
-//! and ladders are computed at single nodes, or at the root. The *position of a question* is another number: its
-//! position in [`FlatFramework::questions`], which lists only the questions that are scored.
+//! A *node index* is the position of a node in this list, or [`FlatFramework::root`] for the whole
+//! framework. Measures and ladders are computed at single nodes, or at the root. The *position of a
+//! question* is another number: its position in [`FlatFramework::questions`], which lists only the
+//! questions that are scored.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -64,7 +65,8 @@ impl<'a> FlatScale<'a> {
 pub(crate) struct FlatFramework<'a> {
     pub(crate) pack: &'a Pack,
     pub(crate) nodes: Vec<FlatNode<'a>>,
-    /// Positions of the nodes, sorted by their ids. Computed on first use because most results don't need it.
+    /// Positions of the nodes, sorted by their ids. Computed on first use because most results
+    /// don't need it.
     by_id: OnceLock<Vec<usize>>,
     /// Node indexes of the questions that count: active, with a scale, and within the baselines.
     pub(crate) questions: Vec<usize>,
@@ -145,7 +147,8 @@ impl<'a> FlatFramework<'a> {
         self.node(node_index).map_or_else(|| "the whole".to_owned(), |node| self.node_title(node))
     }
 
-    /// Returns the name of a node as shown to users: its reference, or else its text, or else its id.
+    /// Returns the name of a node as shown to users: its reference, or else its text, or else its
+    /// id.
     pub(crate) fn node_title(&self, node: &Node) -> String {
         if !node.reference.is_empty() {
             return node.reference.clone();
@@ -174,7 +177,8 @@ impl<'a> FlatFramework<'a> {
         }
     }
 
-    /// Returns the questions at or below `node_index`, as a range of [`questions`](Self::questions).
+    /// Returns the questions at or below `node_index`, as a range of
+    /// [`questions`](Self::questions).
     pub(crate) fn question_range(&self, node_index: usize) -> Range<usize> {
         let range = self.nodes_at(node_index);
         let from = self.questions.partition_point(|it| *it < range.start);
@@ -242,7 +246,8 @@ impl<'a> FlatFramework<'a> {
         (0..=self.root()).filter(|it| self.is_at(rule_place, *it)).collect()
     }
 
-    /// Returns the nearest nodes below `node_index` at which a rule declared for `rule_place` is computed.
+    /// Returns the nearest nodes below `node_index` at which a rule declared for `rule_place` is
+    /// computed.
     pub(crate) fn nearest_below(&self, rule_place: &RulePlace, node_index: usize) -> Vec<usize> {
         let below = self.nodes_below(node_index);
         let mut nearest = Vec::new();
@@ -258,7 +263,8 @@ impl<'a> FlatFramework<'a> {
         nearest
     }
 
-    /// Returns the nodes `depth` levels below `node_index` at which a rule declared for `rule_place` is computed.
+    /// Returns the nodes `depth` levels below `node_index` at which a rule declared for
+    /// `rule_place` is computed.
     pub(crate) fn at_depth(
         &self,
         rule_place: &RulePlace,
@@ -275,8 +281,9 @@ impl<'a> FlatFramework<'a> {
             .collect()
     }
 
-    /// Returns the roles that a node is about, from its own `about:ROLE` tags and those of its ancestors. A
-    /// framework may ignore their answers there, so that respondents don't rate themselves.
+    /// Returns the roles that a node is about, from its own `about:ROLE` tags and those of its
+    /// ancestors. A framework may ignore their answers there, so that respondents don't rate
+    /// themselves.
     pub(crate) fn roles_concerned(&self, node_index: usize) -> BTreeSet<&'a str> {
         let mut about = BTreeSet::new();
         let mut current = self.flat_node(node_index);
@@ -287,7 +294,8 @@ impl<'a> FlatFramework<'a> {
         about
     }
 
-    /// Returns whether a node is an active question and within the baselines. Open questions belong to every baseline.
+    /// Returns whether a node is an active question and within the baselines. Open questions belong
+    /// to every baseline.
     pub(crate) fn is_asked(&self, node_index: usize) -> bool {
         let Some(node) = self.node(node_index) else { return false };
         node.is_question()

@@ -1,5 +1,5 @@
-//! Conversion between the levels of a scale and the numbers shown to users. These numbers are independent of the values
-//! used for scoring.
+//! Conversion between the levels of a scale and the numbers shown to users. These numbers are
+//! independent of the values used for scoring.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,8 @@ use muster_base::{
 use super::{Framework, Node, Scale, ScaleOption};
 
 impl Scale {
-    /// Returns the options that are levels, without those that mean “not applicable” or “not answered”.
+    /// Returns the options that are levels, without those that mean “not applicable” or “not
+    /// answered”.
     pub fn levels(&self) -> impl Iterator<Item = &ScaleOption> {
         self.options.iter().filter(|it| {
             let id = Some(&it.id);
@@ -19,8 +20,8 @@ impl Scale {
         })
     }
 
-    /// Returns the levels, lowest first, each with its number. Options that mean “not applicable” or “not answered”
-    /// aren't levels.
+    /// Returns the levels, lowest first, each with its number. Options that mean “not applicable”
+    /// or “not answered” aren't levels.
     ///
     /// Window, command line, sheets and reports all use these numbers.
     pub fn numbered_levels(&self) -> impl Iterator<Item = (usize, &ScaleOption)> {
@@ -37,19 +38,22 @@ impl Scale {
         self.numbered_levels().find(|(_, level)| level.id == *id).map(|(number, _)| number)
     }
 
-    /// Returns the position, from 0, of the first level that meets the requirement, or else of the middle one.
+    /// Returns the position, from 0, of the first level that meets the requirement, or else of the
+    /// middle one.
     pub fn sufficient_position(&self) -> usize {
         let first_met = self.levels().position(|it| it.met == Some(true));
         first_met.unwrap_or(self.levels().count() / 2)
     }
 
-    /// Returns the level with this number. The number may differ from the level's position on the scale.
+    /// Returns the level with this number. The number may differ from the level's position on the
+    /// scale.
     pub fn level_by_number(&self, number: usize) -> Option<&ScaleOption> {
         self.numbered_levels().find(|(it, _)| *it == number).map(|(_, level)| level)
     }
 
-    /// Converts a value used for scoring, such as a median, to level numbers: 2.5 lies halfway between levels 2 and 3.
-    /// Returns `None` if the levels have no values or `value` lies outside them.
+    /// Converts a value used for scoring, such as a median, to level numbers: 2.5 lies halfway
+    /// between levels 2 and 3. Returns `None` if the levels have no values or `value` lies outside
+    /// them.
     pub fn number_of_value(&self, value: &Exact) -> Option<Exact> {
         let mut previous: Option<(usize, &Exact)> = None;
         for (number, level) in self.numbered_levels() {
@@ -72,8 +76,8 @@ impl Scale {
 impl Framework {
     /// Returns the number of the level `id` at `node`.
     ///
-    /// If the questions below `node` have different scales, returns a number only if the level has the same one on all
-    /// these scales, and no other level has that number.
+    /// If the questions below `node` have different scales, returns a number only if the level has
+    /// the same one on all these scales, and no other level has that number.
     pub fn level_number_at(&self, node: &Node, id: &OptionId) -> Option<usize> {
         let mut numbers: BTreeSet<(usize, &OptionId)> = BTreeSet::new();
         let mut to_visit = vec![node];
@@ -90,8 +94,8 @@ impl Framework {
         (numbers_of_level.next().is_none() && levels_with_number == 1).then_some(number)
     }
 
-    /// Converts a value of `question` to level numbers, as shown to users. A value that can't be converted is returned
-    /// unchanged, see [`Scale::number_of_value`].
+    /// Converts a value of `question` to level numbers, as shown to users. A value that can't be
+    /// converted is returned unchanged, see [`Scale::number_of_value`].
     pub fn as_level_number(&self, question: &NodeId, value: &Exact) -> Exact {
         let scale = self.node(question).and_then(|it| self.scale_of(it));
         scale.and_then(|it| it.number_of_value(value)).unwrap_or_else(|| value.clone())

@@ -1,6 +1,7 @@
 //! Parser for framework packs in YAML 1.2 or JSON. All problems of a file are reported together.
 //!
-//! **Invariant:** no input causes a panic, an endless loop, or memory use beyond a small multiple of the limits in `tree`.
+//! **Invariant:** no input causes a panic, an endless loop, or memory use beyond a small multiple
+//! of the limits in `tree`.
 
 pub mod json;
 mod part;
@@ -27,8 +28,8 @@ impl Framework {
     ///
     /// # Errors
     ///
-    /// The problems found, by line. A problem with the size, encoding, syntax or format version comes alone, because
-    /// the rest can't be checked.
+    /// The problems found, by line. A problem with the size, encoding, syntax or format version
+    /// comes alone, because the rest can't be checked.
     pub fn parse(bytes: &[u8], file_name: &str) -> Result<Self, Vec<PackProblem>> {
         let tree = parse_tree(bytes, file_name).map_err(|it| vec![it])?;
         Self::from_tree(&tree)
@@ -133,8 +134,8 @@ fn check_format(tree: &LocatedValue) -> Result<(), PackProblem> {
 
 /// Reads the parts of a pack, each with [`read_part`].
 ///
-/// The `defaults` here and below are values for the required keys of a part. They stand in for missing or invalid keys,
-/// so that the problems of the other keys are found too.
+/// The `defaults` here and below are values for the required keys of a part. They stand in for
+/// missing or invalid keys, so that the problems of the other keys are found too.
 fn read_pack(tree: &LocatedValue, problems: &mut PackProblems<'_>) -> Option<Pack> {
     let top = ValuePath::default();
     let defaults = json!({"muster_pack": 1, "id": "x", "version": "0", "title": {}, "nodes": []});

@@ -8,12 +8,14 @@ use serde::{Deserialize, Serialize};
 
 use super::{Framework, LocalizedText, RulePlace};
 
-/// The sentence that states a result, such as “{score} % of the applicable controls are implemented”.
+/// The sentence that states a result, such as “{score} % of the applicable controls are
+/// implemented”.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Headline {
-    /// The sentence, without a full stop. Names in braces are replaced, such as `{tier}` or `{score}`.
+    /// The sentence, without a full stop. Names in braces are replaced, such as `{tier}` or
+    /// `{score}`.
     pub text: LocalizedText,
     /// A reservation that stands right below it.
     #[serde(default, skip_serializing_if = "LocalizedText::is_empty")]
@@ -56,8 +58,9 @@ impl HeadlineField {
 }
 
 impl Framework {
-    /// Returns whether its levels are worded as replies, such as “No, or there is no plan”, which say nothing without their
-    /// question. A pack's hash covers its keys, so the shipped one can't declare that.
+    /// Returns whether its levels are worded as replies, such as “No, or there is no plan”, which
+    /// say nothing without their question. A pack's hash covers its keys, so the shipped one can't
+    /// declare that.
     pub fn has_replies_as_levels(&self) -> bool {
         self.pack().id.as_str() == "owasp-samm-2"
     }
@@ -70,7 +73,8 @@ impl Framework {
             && pack.headline.as_ref().is_none_or(|it| !pack.in_english(&it.text).contains(levels))
     }
 
-    /// Returns whether its headline states a tier. Without a declared headline it does if there is a main ladder.
+    /// Returns whether its headline states a tier. Without a declared headline it does if there is
+    /// a main ladder.
     pub fn has_tier_headline(&self) -> bool {
         let pack = self.pack();
         match &pack.headline {

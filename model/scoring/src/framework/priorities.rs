@@ -1,7 +1,7 @@
 //! The order of a framework's questions by the harm that a gap in them can do.
 //!
-//! A pack's hash covers its text, so the lists of the shipped frameworks lie beside the packs, and serve every edition.
-//! No score depends on them.
+//! A pack's hash covers its text, so the lists of the shipped frameworks lie beside the packs, and
+//! serve every edition. No score depends on them.
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::LazyLock};
 
@@ -54,13 +54,14 @@ impl Framework {
         }
     }
 
-    /// Returns the place of `question` among gaps of equal severity, from 0. An unknown one comes last.
+    /// Returns the place of `question` among gaps of equal severity, from 0. An unknown one comes
+    /// last.
     pub fn place_by_priority(&self, question: &NodeId) -> usize {
         self.places.get(question).copied().unwrap_or(usize::MAX)
     }
 
-    /// Orders the questions: the essentials and then the other listed ones as listed; the rest by maturity level, by
-    /// points or weight, and as in the pack.
+    /// Orders the questions: the essentials and then the other listed ones as listed; the rest by
+    /// maturity level, by points or weight, and as in the pack.
     pub(super) fn find_places(&self) -> BTreeMap<NodeId, usize> {
         let listed: BTreeMap<&NodeId, usize> =
             self.pack.listed_priorities().iter().zip(0..).collect();

@@ -102,7 +102,8 @@ pub(crate) struct PackProblems<'a> {
     phase: CheckPhase,
 }
 
-/// Origin of the paths of reported problems. Positions in the pack differ from those in the file if items were dropped.
+/// Origin of the paths of reported problems. Positions in the pack differ from those in the file if
+/// items were dropped.
 #[derive(Debug, PartialEq, Eq)]
 enum CheckPhase {
     /// Paths refer to the file.
@@ -119,7 +120,8 @@ impl<'a> PackProblems<'a> {
         Self { tree, found: Vec::new(), dropped: BTreeMap::new(), phase: CheckPhase::Reading }
     }
 
-    /// Records that the item at `index` of the list at `path` couldn't be read and isn't part of the pack.
+    /// Records that the item at `index` of the list at `path` couldn't be read and isn't part of
+    /// the pack.
     pub(crate) fn drop_item(&mut self, path: &ValuePath, index: usize) {
         self.dropped.entry(path.to_string()).or_default().insert(index);
     }

@@ -1,7 +1,8 @@
 //! Packs from other devices, in which a newer version may have added descriptive fields.
 //!
-//! An unknown key in a file is probably a typing error, and is refused. In a received pack it is ignored where the
-//! format has room for texts. Where it stands among rules, the pack is refused, because the key may change a score.
+//! An unknown key in a file is probably a typing error, and is refused. In a received pack it is
+//! ignored where the format has room for texts. Where it stands among rules, the pack is refused,
+//! because the key may change a score.
 
 use muster_base::encoding::to_json;
 use serde::de::DeserializeOwned;
@@ -13,7 +14,8 @@ use super::{
 };
 
 impl Framework {
-    /// Reads the canonical bytes of a pack. Ignored fields stay in these bytes, so the hash is the sender's.
+    /// Reads the canonical bytes of a pack. Ignored fields stay in these bytes, so the hash is the
+    /// sender's.
     ///
     /// # Errors
     ///
@@ -28,7 +30,8 @@ impl Framework {
     }
 }
 
-/// Returns the JSON of a pack without the ignored fields. The pack, its nodes and its scales keep theirs as `extra`.
+/// Returns the JSON of a pack without the ignored fields. The pack, its nodes and its scales keep
+/// theirs as `extra`.
 fn without_unknown_fields(bytes: &[u8]) -> serde_json::Result<Vec<u8>> {
     let mut pack: Value = serde_json::from_slice(bytes)?;
     keep_fields_of::<Headline>(pack.get_mut("headline"));

@@ -1,5 +1,5 @@
-//! Scoring rules as they are written in a pack. Rules for combining respondents are here; measures and ladders have
-//! their own files.
+//! Scoring rules as they are written in a pack. Rules for combining respondents are here; measures
+//! and ladders have their own files.
 //!
 //! A *voice* is one person's answer to a question.
 
@@ -44,11 +44,12 @@ pub struct RespondentRules {
     pub agreed: AgreedAnswerRule,
     /// Rule by which a question counts as not applicable.
     pub na: NaRule,
-    /// A question is flagged as a disagreement if its lowest and highest answer differ by at least this much.
+    /// A question is flagged as a disagreement if its lowest and highest answer differ by at least
+    /// this much.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub flag_spread: Option<Exact>,
-    /// Whether answers of a role about itself are ignored. The tag `about:ciso` on a question, or on a node above
-    /// it, says that the question is about the role “ciso”.
+    /// Whether answers of a role about itself are ignored. The tag `about:ciso` on a question, or
+    /// on a node above it, says that the question is about the role “ciso”.
     pub self_excluded: bool,
 }
 

@@ -1,4 +1,5 @@
-//! The JSON Schema of packs, for editors. It is derived from the types, whose comments become its descriptions.
+//! The JSON Schema of packs, for editors. It is derived from the types, whose comments become its
+//! descriptions.
 
 #[test]
 fn the_published_schema_matches_the_types() {

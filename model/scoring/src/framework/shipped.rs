@@ -1,11 +1,15 @@
 //! The frameworks shipped with the program. Each is parsed on first use and then cached.
 //!
-//! Each pack names its origin under the key `source`. Those with scoring rules or tiers from elsewhere include:
+//! Each pack names its origin under the key `source`. Those with scoring rules or tiers from
+//! elsewhere include:
 //!
-//! - CMMC status and SPRS points: 32 CFR 170.21 and 170.24, <https://www.ecfr.gov/current/title-32/part-170>
-//! - maturity indicator levels: C2M2 2.1, <https://www.energy.gov/ceser/cybersecurity-capability-maturity-model-c2m2>
+//! - CMMC status and SPRS points: 32 CFR 170.21 and 170.24,
+//!   <https://www.ecfr.gov/current/title-32/part-170>
+//! - maturity indicator levels: C2M2 2.1,
+//!   <https://www.energy.gov/ceser/cybersecurity-capability-maturity-model-c2m2>
 //! - scores of practices: OWASP SAMM 2, <https://owaspsamm.org/model/>
-//! - names of tiers, without thresholds: NIST CSF 2.0, section 3.2, <https://doi.org/10.6028/NIST.CSWP.29>
+//! - names of tiers, without thresholds: NIST CSF 2.0, section 3.2,
+//!   <https://doi.org/10.6028/NIST.CSWP.29>
 
 use std::sync::{Arc, OnceLock};
 
@@ -58,8 +62,8 @@ static PACKS: [ShippedPack; 13] = [
     pack!("cmm-staged", "cmm-staged.yaml"),
 ];
 
-/// The editions of earlier releases. Their invitations name them without including them, and their teams move on from
-/// them.
+/// The editions of earlier releases. Their invitations name them without including them, and their
+/// teams move on from them.
 static EARLIER_EDITIONS: [EarlierEdition; 4] = [
     EarlierEdition {
         version: "1.2",
@@ -96,7 +100,8 @@ pub fn shipped_framework(id: &str) -> Option<Arc<Framework>> {
     PACKS.iter().find(|it| it.id == id)?.framework()
 }
 
-/// Returns the edition of the shipped framework `id` that has `hash`, which may be that of an earlier release.
+/// Returns the edition of the shipped framework `id` that has `hash`, which may be that of an
+/// earlier release.
 pub fn shipped_edition(id: &str, hash: FrameworkHash) -> Option<Arc<Framework>> {
     let editions = all_editions().filter(|it| it.id == id);
     editions.filter_map(ShippedPack::framework).find(|it| it.hash() == hash)
@@ -107,7 +112,8 @@ fn all_editions() -> impl Iterator<Item = &'static ShippedPack> {
 }
 
 impl Framework {
-    /// Returns whether an earlier release shipped exactly this framework, and this one has a newer edition.
+    /// Returns whether an earlier release shipped exactly this framework, and this one has a newer
+    /// edition.
     pub fn is_earlier_edition(&self) -> bool {
         let pack = self.pack();
         EARLIER_EDITIONS
@@ -117,7 +123,8 @@ impl Framework {
             .any(|it| it.hash() == self.hash())
     }
 
-    /// Returns whether `name` is the id or reference of a question that only an earlier shipped edition has.
+    /// Returns whether `name` is the id or reference of a question that only an earlier shipped
+    /// edition has.
     pub fn is_retired_question(&self, name: &str) -> bool {
         let editions = EARLIER_EDITIONS.iter().filter(|it| it.pack.id == self.pack().id.as_str());
         editions.filter_map(|it| it.pack.framework()).any(|earlier| {

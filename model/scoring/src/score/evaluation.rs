@@ -1,8 +1,9 @@
-//! Values of all questions, measures and ladders. After a change of answers, only the values that depend on them are
-//! recomputed.
+//! Values of all questions, measures and ladders. After a change of answers, only the values that
+//! depend on them are recomputed.
 //!
-//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *node index* is the position of a
-//! node in the `FlatFramework`; its last index, the root, stands for the whole framework.
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *node index*
+//! is the position of a node in the `FlatFramework`; its last index, the root, stands for the whole
+//! framework.
 
 use std::collections::BTreeMap;
 
@@ -33,10 +34,12 @@ pub(crate) struct Evaluation {
     pub(crate) ladder_evaluations: LadderEvaluations,
 }
 
-/// Values that a change replaced, each as (position of the measure or ladder, node index, old value).
+/// Values that a change replaced, each as (position of the measure or ladder, node index, old
+/// value).
 ///
-/// [`Evaluation::restore`] puts them back after a trial change. For example, if Ana chose level 2 and Ben level 4, each
-/// level is tried in turn to see whether their disagreement matters for the tier.
+/// [`Evaluation::restore`] puts them back after a trial change. For example, if Ana chose level 2
+/// and Ben level 4, each level is tried in turn to see whether their disagreement matters for the
+/// tier.
 #[derive(Debug, Default)]
 pub(crate) struct ReplacedValues {
     measure_values: Vec<(usize, usize, MeasureValue)>,
@@ -76,8 +79,8 @@ impl Evaluation {
         self.ladder_evaluations.get(ladder)?.get(&node_index)
     }
 
-    /// Replaces the item at the position `question` in `items`, and returns the previous one. Measures and ladders are
-    /// not updated yet.
+    /// Replaces the item at the position `question` in `items`, and returns the previous one.
+    /// Measures and ladders are not updated yet.
     pub(crate) fn replace_item(
         &mut self,
         question: usize,
@@ -86,10 +89,11 @@ impl Evaluation {
         self.items.get_mut(question).map(|it| std::mem::replace(it, item))
     }
 
-    /// Recomputes the measures and ladders at the nodes of `path`, which lists lower nodes first. Returns the previous
-    /// values.
+    /// Recomputes the measures and ladders at the nodes of `path`, which lists lower nodes first.
+    /// Returns the previous values.
     ///
-    /// One pass is enough: a measure or ladder only reads those listed before it, and its own values at lower nodes.
+    /// One pass is enough: a measure or ladder only reads those listed before it, and its own
+    /// values at lower nodes.
     pub(crate) fn update_nodes(
         &mut self,
         context: EvaluationContext<'_>,

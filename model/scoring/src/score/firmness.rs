@@ -1,7 +1,8 @@
 //! Firmness: how far a tier deserves belief.
 //!
-//! **Invariant:** each statement comes with the inputs that show it, and is true if the review is scored with them. A
-//! statement may be missing although it is true: the search for a narrow margin doesn't try every set of answers.
+//! **Invariant:** each statement comes with the inputs that show it, and is true if the review is
+//! scored with them. A statement may be missing although it is true: the search for a narrow margin
+//! doesn't try every set of answers.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -11,9 +12,11 @@ use super::{
 };
 use crate::framework::Framework;
 
-/// Maximum number of answers in a narrow margin. In simulated organisations, this margin found four of five wrong tiers.
+/// Maximum number of answers in a narrow margin. In simulated organisations, this margin found four
+/// of five wrong tiers.
 const MAX_MARGIN: usize = 3;
-/// Maximum number of dimensions, the weakest first, whose answers are combined in the search for a margin.
+/// Maximum number of dimensions, the weakest first, whose answers are combined in the search for a
+/// margin.
 const MAX_DIMENSIONS: usize = 10;
 
 /// Reasons to doubt a result. The default has none.
@@ -21,7 +24,8 @@ const MAX_DIMENSIONS: usize = 10;
 pub struct Firmness {
     pub margin: Option<NarrowMargin>,
 
-    /// The lowest other tier that leaving out one person leads to. Answers to questions that only they answered are kept.
+    /// The lowest other tier that leaving out one person leads to. Answers to questions that only
+    /// they answered are kept.
     pub without_one_person: Option<Tier>,
 }
 
@@ -56,7 +60,8 @@ fn tier_without_one_person(
     tiers.filter(|it| it != tier).min_by_key(|it| it.rank)
 }
 
-/// Tries every single answer, then sets of two and three that take the most from the scores of the weakest dimensions.
+/// Tries every single answer, then sets of two and three that take the most from the scores of the
+/// weakest dimensions.
 fn narrow_margin(trial: &mut Trial<'_>, tier: &Tier) -> Option<NarrowMargin> {
     if tier.rank == 0 {
         return None;

@@ -6,7 +6,8 @@
 //! children. The value of a measure lies at the same place in the measure's own range: if that is 0
 //! to 100, the height 0.75 gives 75.
 //!
-//! **Invariant:** nothing is assumed about a single question. Measures that count questions or their points have no value.
+//! **Invariant:** nothing is assumed about a single question. Measures that count questions or
+//! their points have no value.
 
 use muster_base::exact::Exact;
 

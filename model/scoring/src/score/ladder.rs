@@ -1,12 +1,14 @@
-//! Third stage of scoring: ladders. A ladder is a list of named rungs, such as tiers, with conditions for each rung.
+//! Third stage of scoring: ladders. A ladder is a list of named rungs, such as tiers, with
+//! conditions for each rung.
 //!
-//! A rung holds, fails, or is *undetermined* because an answer or value is missing. The mode of the ladder says which
-//! rung is reached:
+//! A rung holds, fails, or is *undetermined* because an answer or value is missing. The mode of the
+//! ladder says which rung is reached:
 //! - `Cumulative`: the last rung before the first one that doesn't hold.
 //! - `Highest`: the highest rung that holds, even if lower ones fail.
 //!
-//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *node index* is the position of a
-//! node in the `FlatFramework`; its last index, the root, stands for the whole framework.
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *node index*
+//! is the position of a node in the `FlatFramework`; its last index, the root, stands for the whole
+//! framework.
 
 mod conditions;
 
@@ -34,11 +36,11 @@ pub(crate) struct LadderEvaluation {
     /// Reason why it can't be determined which rung is reached.
     pub(crate) undetermined: Option<Clause>,
     pub(crate) rungs: Vec<RungOutcome>,
-    /// Position of the rung that blocks progress: the undetermined one, or else the one above `reached`. It is `None`
-    /// at the top of the ladder.
+    /// Position of the rung that blocks progress: the undetermined one, or else the one above
+    /// `reached`. It is `None` at the top of the ladder.
     pub(crate) stopped_by: Option<usize>,
-    /// Whether the ladder has conditions, but none of them has an applicable input. That happens, for example, if all
-    /// questions of a dimension are “not applicable”.
+    /// Whether the ladder has conditions, but none of them has an applicable input. That happens,
+    /// for example, if all questions of a dimension are “not applicable”.
     pub(crate) nothing_applies: bool,
     /// Whether any rung that fails now may still hold when the missing answers are given.
     pub(crate) may_still_hold: bool,
@@ -62,7 +64,8 @@ pub(crate) fn evidence_dates(flat: &FlatFramework<'_>, inputs: &ScoringInputs) -
     evidence_dates
 }
 
-/// Updates the days of evidence for one node. An answer that is marked as tested but has no evidence adds no day.
+/// Updates the days of evidence for one node. An answer that is marked as tested but has no
+/// evidence adds no day.
 pub(crate) fn collect_node_dates(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -124,7 +127,8 @@ pub(crate) fn tier_at(flat: &FlatFramework<'_>, ladder: &Ladder, rank: usize) ->
 }
 
 impl<'a> LadderContext<'a> {
-    /// Evaluates one ladder at one node. `ladder_evaluations` contains the ladders listed before it.
+    /// Evaluates one ladder at one node. `ladder_evaluations` contains the ladders listed before
+    /// it.
     pub(crate) fn evaluate_ladder(
         self,
         ladder: &'a Ladder,
@@ -135,7 +139,8 @@ impl<'a> LadderContext<'a> {
             ConditionEvaluator { context: self, ladder, node_index, ladder_evaluations };
         let evaluated: Vec<EvaluatedRung> =
             ladder.rungs.iter().map(|it| evaluator.evaluate_rung(it)).collect();
-        // Nothing applies to the ladder if that is so for every rung with conditions. The lowest rung usually has none.
+        // Nothing applies to the ladder if that is so for every rung with conditions. The lowest
+        // rung usually has none.
         let mut with_conditions = evaluated.iter().filter_map(|it| it.nothing_applies).peekable();
         let nothing_applies = with_conditions.peek().is_some() && with_conditions.all(|it| it);
         let may_still_hold = evaluated.iter().any(|it| it.may_still_hold);
@@ -181,8 +186,8 @@ impl LadderEvaluation {
     }
 }
 
-/// Returns two positions: that of the rung reached, and that of the undetermined rung that prevents a definite result.
-/// `holds` tells for each rung whether it holds, with `None` for undetermined.
+/// Returns two positions: that of the rung reached, and that of the undetermined rung that prevents
+/// a definite result. `holds` tells for each rung whether it holds, with `None` for undetermined.
 fn rung_reached(mode: LadderMode, holds: &[Option<bool>]) -> (Option<usize>, Option<usize>) {
     match mode {
         LadderMode::Cumulative => {
@@ -225,12 +230,12 @@ pub(crate) fn reaches_rung(
     }
 }
 
-/// Returns whether `limit` allows the question `node` to be unmet. `option` is the position of its answer on `scale`,
-/// or `None` if it is unanswered.
+/// Returns whether `limit` allows the question `node` to be unmet. `option` is the position of its
+/// answer on `scale`, or `None` if it is unanswered.
 ///
-/// A rung may tolerate minor shortfalls, as CMMC's status “conditional” does. It tolerates unmet questions that are
-/// worth at most `points_max`, and the exceptions listed in `but`. It tolerates none of the questions listed in
-/// `never`.
+/// A rung may tolerate minor shortfalls, as CMMC's status “conditional” does. It tolerates unmet
+/// questions that are worth at most `points_max`, and the exceptions listed in `but`. It tolerates
+/// none of the questions listed in `never`.
 pub(crate) fn may_be_unmet(
     limit: &UnmetLimit,
     node: &Node,

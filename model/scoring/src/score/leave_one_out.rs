@@ -1,8 +1,8 @@
 //! The tier without each person in turn, without combining all answers again for each of them.
 //!
-//! Most answers to a question are interchangeable: it makes no difference which of the people who chose level 3 is left
-//! out. So a question is combined once for each class of such answers. Measures and ladders are
-//! computed only for people without whom a question changes.
+//! Most answers to a question are interchangeable: it makes no difference which of the people who
+//! chose level 3 is left out. So a question is combined once for each class of such answers.
+//! Measures and ladders are computed only for people without whom a question changes.
 //!
 //! An answer stays if no other person chose a level for its question.
 
@@ -26,7 +26,8 @@ use crate::{
 /// Everything that measures and ladders take from the answers to one question.
 struct QuestionSummary {
     node_index: usize,
-    /// Position among the scored questions, and combined value; `None` if the question isn't scored.
+    /// Position among the scored questions, and combined value; `None` if the question isn't
+    /// scored.
     item: Option<(usize, QuestionItem)>,
     /// Days of evidence of this question only.
     dates: EvidenceDates,
@@ -59,8 +60,8 @@ impl QuestionSummary {
     }
 }
 
-/// Returns the tier without each person. A person may be missing if the tier stays the same, and is missing if it can't
-/// be determined without them.
+/// Returns the tier without each person. A person may be missing if the tier stays the same, and is
+/// missing if it can't be determined without them.
 pub(super) fn tiers_without(framework: &Framework, inputs: &ScoringInputs) -> Vec<Tier> {
     let scheme = ScoringScheme::new(framework.pack(), inputs);
     let flat = &scheme.flat;
@@ -116,7 +117,8 @@ fn changed_questions(
             let summary = Rc::new(without_answers(&mut others, first, &[node], |rest| {
                 QuestionSummary::new(flat, rest, node_index)
             }));
-            // An answer can decide whether another question is asked, although its own question keeps its value.
+            // An answer can decide whether another question is asked, although its own question
+            // keeps its value.
             if flat.has_dependents || !summary.scores_like(&with_all) {
                 for member in members {
                     by_member.entry(member).or_default().push(Rc::clone(&summary));

@@ -1,7 +1,9 @@
-//! Intermediate values of a result that can be changed one question at a time, for trying out other answers.
+//! Intermediate values of a result that can be changed one question at a time, for trying out other
+//! answers.
 //!
-//! A caller replaces the value of a question in `evaluation`, then has the nodes above it recomputed. Trials
-//! and the analysis of disagreements work this way. Nodes are given by their index in the `FlatFramework`.
+//! A caller replaces the value of a question in `evaluation`, then has the nodes above it
+//! recomputed. Trials and the analysis of disagreements work this way. Nodes are given by their
+//! index in the `FlatFramework`.
 
 use std::borrow::Cow;
 
@@ -26,7 +28,8 @@ pub(crate) struct LiveScoring<'a> {
     pub(crate) ranges: MeasureRanges,
     /// Values of questions, measures and ladders.
     pub(crate) evaluation: Evaluation,
-    /// Respondents of each dimension. If `None`, they are determined again when the outcome is built.
+    /// Respondents of each dimension. If `None`, they are determined again when the outcome is
+    /// built.
     pub(crate) people: Option<RespondentsByDimension>,
 }
 
@@ -70,8 +73,8 @@ impl<'a> LiveScoring<'a> {
             .build_outcome(framework, None)
     }
 
-    /// Returns the rung that each of `ladders` reaches at each node from a question up to the root. `question` is a
-    /// position in `flat.questions`.
+    /// Returns the rung that each of `ladders` reaches at each node from a question up to the root.
+    /// `question` is a position in `flat.questions`.
     pub(crate) fn rungs_above(&self, question: usize, ladders: &[usize]) -> Vec<Option<usize>> {
         let start = self.scheme.flat.questions.get(question).copied();
         let path = self.scheme.flat.with_ancestors(start.as_slice());

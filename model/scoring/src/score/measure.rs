@@ -1,7 +1,9 @@
-//! Second stage of scoring: measures. These are figures computed from the values of questions or from other measures.
+//! Second stage of scoring: measures. These are figures computed from the values of questions or
+//! from other measures.
 //!
-//! An *item* (`QuestionItem`) is a question with the combined value of its answers. The *policies* of a measure say how
-//! missing (`blank`) and “not applicable” (`na`) inputs count; see `framework/rules/measures.rs`.
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. The *policies*
+//! of a measure say how missing (`blank`) and “not applicable” (`na`) inputs count; see
+//! `framework/rules/measures.rs`.
 //!
 //! A measure is computed at one node of the framework in four steps:
 //! 1. Each input, a question or the value of a measure, becomes a number.
@@ -79,11 +81,13 @@ enum InputValue {
 
 /// Inputs of a measure, classified by its policies as used, excluded or missing.
 struct ClassifiedInputs {
-    /// The lists of inputs that explain the result. Its value is set after all inputs are classified.
+    /// The lists of inputs that explain the result. Its value is set after all inputs are
+    /// classified.
     computed: ComputedMeasure,
     /// The numbers of `computed.used`, in the form that the operator needs.
     used: Vec<CountedNumber>,
-    /// Whether an input has no number and may not be skipped, which leaves the measure without a value.
+    /// Whether an input has no number and may not be skipped, which leaves the measure without a
+    /// value.
     is_blocked: bool,
     /// Names of inputs that don't apply and therefore leave the measure without a value.
     blocking_names: Vec<String>,
@@ -93,7 +97,8 @@ struct ClassifiedInputs {
 pub(crate) struct CountedNumber {
     pub(crate) number: Exact,
     pub(crate) weight: Exact,
-    /// Maturity level to which the framework assigns the question, for `stack`. It isn't the level of the answer.
+    /// Maturity level to which the framework assigns the question, for `stack`. It isn't the level
+    /// of the answer.
     pub(crate) level: Option<u32>,
 }
 
@@ -135,7 +140,8 @@ impl<'a> MeasureContext<'a> {
             let share = Exact::count(computed.missing.len()).checked_div(&applicable);
             is_blocked |= share.is_some_and(|it| it > *max_share);
         }
-        // `WorstOnceBegun` counts missing inputs as the worst answer, but only once at least one input has an answer.
+        // `WorstOnceBegun` counts missing inputs as the worst answer, but only once at least one
+        // input has an answer.
         let needs_first_answer = measure.blank == Some(BlankPolicy::WorstOnceBegun) && total > 0;
         let is_unanswered = (needs_first_answer && computed.missing.len() == total)
             || (!is_blocked && used.is_empty() && !computed.missing.is_empty());
@@ -262,10 +268,12 @@ fn question_node<'a>(scheme: &ScoringScheme<'a>, position: usize) -> Option<&'a 
     scheme.flat.node(*scheme.flat.questions.get(position)?)
 }
 
-/// Returns the number that a measure uses for an answer. With `cap: target`, it is at most the value of `target`.
+/// Returns the number that a measure uses for an answer. With `cap: target`, it is at most the
+/// value of `target`.
 ///
-/// For `deduct`, it is the points that the answer loses. For operators that count, it is 1 for met and 0 for unmet, or
-/// the credit. For the others, the measure's `field` chooses the number; the default is the value of the option.
+/// For `deduct`, it is the points that the answer loses. For operators that count, it is 1 for met
+/// and 0 for unmet, or the credit. For the others, the measure's `field` chooses the number; the
+/// default is the value of the option.
 pub(crate) fn answer_number(
     scheme: &ScoringScheme<'_>,
     measure: &Measure,
@@ -313,7 +321,8 @@ pub(crate) fn answer_number(
     }
 }
 
-/// Applies the measure's `cap` to a value, and maps it from `range` onto 0 to 1 if the measure has `normalise`.
+/// Applies the measure's `cap` to a value, and maps it from `range` onto 0 to 1 if the measure has
+/// `normalise`.
 pub(crate) fn cap_and_normalise(
     measure: &Measure,
     value: &Exact,
@@ -375,7 +384,8 @@ fn empty_measure() -> ComputedMeasure {
     ComputedMeasure { measure_value, used: Vec::new(), excluded: Vec::new(), missing: Vec::new() }
 }
 
-/// Returns the number of the worst answer: the highest deduction for `deduct`, otherwise the lowest number.
+/// Returns the number of the worst answer: the highest deduction for `deduct`, otherwise the lowest
+/// number.
 pub(crate) fn worst_number(measure: &Measure, range: Option<(Exact, Exact)>) -> Option<Exact> {
     range.map(|(low, high)| if measure.op == Operator::Deduct { high } else { low })
 }
@@ -403,12 +413,14 @@ pub(crate) fn blank_replacement(
     }
 }
 
-/// Returns whether the measure uses the values of options, and not whether they are met or their credit.
+/// Returns whether the measure uses the values of options, and not whether they are met or their
+/// credit.
 fn uses_values(measure: &Measure) -> bool {
     matches!(measure.field, Some(OptionField::Value) | None)
 }
 
-/// Explains that a measure has no value because of `missing` inputs. `total` is the number of all its inputs.
+/// Explains that a measure has no value because of `missing` inputs. `total` is the number of all
+/// its inputs.
 fn missing_inputs(scheme: &ScoringScheme<'_>, missing: &[InputOrigin], total: usize) -> Clause {
     let n = missing.iter().filter(|it| matches!(it, InputOrigin::Question(_))).count();
     if n == missing.len() {
@@ -502,8 +514,9 @@ fn weighted_sum(used: &[CountedNumber]) -> Option<(Exact, Exact)> {
     Some((sum, weights))
 }
 
-/// Counts complete maturity levels from the lowest upwards, plus the completed share of the first incomplete one. If
-/// the questions of three levels are met to 100 %, 40 % and 90 %, the result is 1.4.
+/// Counts complete maturity levels from the lowest upwards, plus the completed share of the first
+/// incomplete one. If the questions of three levels are met to 100 %, 40 % and 90 %, the result is
+/// 1.4.
 fn stacked_levels(used: &[CountedNumber]) -> Exact {
     // Weighted sum and sum of weights of each level.
     let mut levels: BTreeMap<Option<u32>, (Exact, Exact)> = BTreeMap::new();

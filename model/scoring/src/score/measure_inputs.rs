@@ -1,9 +1,9 @@
-//! Inputs of each measure at each of its nodes. They depend only on the framework and its baselines, not on answers, so
-//! they are determined once.
+//! Inputs of each measure at each of its nodes. They depend only on the framework and its
+//! baselines, not on answers, so they are determined once.
 //!
-//! For example, a pack computes `score` at each dimension from the questions below it, and `overall` at the root from
-//! `score` at the dimensions. Nodes are given by their index in the `FlatFramework`, measures by their position in the
-//! pack.
+//! For example, a pack computes `score` at each dimension from the questions below it, and
+//! `overall` at the root from `score` at the dimensions. Nodes are given by their index in the
+//! `FlatFramework`, measures by their position in the pack.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -100,7 +100,8 @@ impl<'a> ScoringScheme<'a> {
     }
 }
 
-/// Returns the inputs of the measure at position `index` when it is computed at the node `computed_at`.
+/// Returns the inputs of the measure at position `index` when it is computed at the node
+/// `computed_at`.
 fn inputs_at(
     flat: &FlatFramework<'_>,
     index: usize,
@@ -161,8 +162,8 @@ fn inputs_at(
     }
 }
 
-/// Returns the nodes at which `measure`, computed at the node `computed_at`, reads the values of another measure. That
-/// other measure is computed at `other_place`.
+/// Returns the nodes at which `measure`, computed at the node `computed_at`, reads the values of
+/// another measure. That other measure is computed at `other_place`.
 fn source_nodes(
     flat: &FlatFramework<'_>,
     measure: &Measure,
@@ -184,8 +185,8 @@ fn source_nodes(
     nodes
 }
 
-/// Returns the weight of the input at `input_node`. With [`WeightSource::Node`], it is the weight of `group_node`: the
-/// parent of a question, or the node at which an input measure is computed.
+/// Returns the weight of the input at `input_node`. With [`WeightSource::Node`], it is the weight
+/// of `group_node`: the parent of a question, or the node at which an input measure is computed.
 fn input_weight(
     flat: &FlatFramework<'_>,
     measure: &Measure,
@@ -202,7 +203,8 @@ fn input_weight(
 }
 
 impl<'a> FlatFramework<'a> {
-    /// Lists the nodes of `pack`. Only questions that `inputs` asks count. Unknown baselines are ignored.
+    /// Lists the nodes of `pack`. Only questions that `inputs` asks count. Unknown baselines are
+    /// ignored.
     pub(crate) fn narrowed(pack: &'a Pack, inputs: &ScoringInputs) -> Self {
         let mut flat = Self::new(pack);
         let nodes = &flat.nodes;

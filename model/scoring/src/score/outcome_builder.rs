@@ -1,8 +1,9 @@
-//! Builds the result of a review from the evaluated questions, measures and ladders, with an explanation of each
-//! figure.
+//! Builds the result of a review from the evaluated questions, measures and ladders, with an
+//! explanation of each figure.
 //!
-//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *node index* is the position of a
-//! node in the `FlatFramework`; its last index, the root, stands for the whole framework.
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *node index*
+//! is the position of a node in the `FlatFramework`; its last index, the root, stands for the whole
+//! framework.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -35,7 +36,8 @@ pub(crate) struct OutcomeBuilder<'a> {
     pub(crate) provisional: Option<&'a ProvisionalRange>,
 }
 
-/// The previous result, and the nodes whose values may have changed since. All other parts of it are reused.
+/// The previous result, and the nodes whose values may have changed since. All other parts of it
+/// are reused.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct PreviousOutcome<'a> {
     pub(crate) outcome: &'a ReviewOutcome,

@@ -1,18 +1,19 @@
 //! Provisional results: the range of every measure and ladder while answers are missing.
 //!
-//! **Invariant:** whatever the missing answers will be, the final value lies within its range. A range may be wider than
-//! necessary, but never narrower.
+//! **Invariant:** whatever the missing answers will be, the final value lies within its range. A
+//! range may be wider than necessary, but never narrower.
 //!
 //! The range of a measure is computed in three steps:
 //! 1. [`PossibleInput`]: the numbers that an input may have.
 //! 2. [`ResolvedInput`]: the same after the measure's policies for missing and inapplicable inputs.
 //! 3. [`ValueRange`]: the lowest and highest value that the operator makes of them.
 //!
-//! The *full range* of a measure, in contrast, ignores the answers so far. On a scale from 1 to 5, the mean of two
-//! questions has the full range 1 to 5. Once one of them is answered with 3, its provisional range is 2 to 4.
+//! The *full range* of a measure, in contrast, ignores the answers so far. On a scale from 1 to 5,
+//! the mean of two questions has the full range 1 to 5. Once one of them is answered with 3, its
+//! provisional range is 2 to 4.
 //!
-//! An input *drops out* if it turns out not to count, for example because it doesn't apply. A question *awaits a
-//! dependency* if an unanswered question decides whether it is asked at all.
+//! An input *drops out* if it turns out not to count, for example because it doesn't apply. A
+//! question *awaits a dependency* if an unanswered question decides whether it is asked at all.
 
 mod range;
 mod rungs;
@@ -208,8 +209,8 @@ impl RangeContext<'_> {
         }
     }
 
-    /// Returns the numbers that an input may have after the measure's policies. If it may turn out inapplicable or
-    /// missing, the number that the policy then substitutes widens its span.
+    /// Returns the numbers that an input may have after the measure's policies. If it may turn out
+    /// inapplicable or missing, the number that the policy then substitutes widens its span.
     fn resolve_input(
         self,
         measure: &Measure,
@@ -277,7 +278,8 @@ impl RangeContext<'_> {
         ResolvedInput { span, may_drop_out, may_be_missing }
     }
 
-    /// Returns the numbers that a question may have: that of its answer, or its whole `range` if it has none yet.
+    /// Returns the numbers that a question may have: that of its answer, or its whole `range` if it
+    /// has none yet.
     fn possible_question_input(
         self,
         measure: &Measure,
@@ -372,9 +374,10 @@ fn extreme_result(measure: &Measure, spans: &[InputSpan], end: RangeEnd) -> Opti
             let required = || spans.iter().filter(|it| !it.may_drop_out);
             let is_min = measure.op == Operator::Min;
             let has_required = required().next().is_some();
-            // More inputs can only lower a minimum. So the lowest minimum includes the optional inputs, and the highest
-            // minimum leaves them out. If all inputs are optional, the highest minimum is reached when only the highest
-            // input remains. For a maximum, it is the other way round.
+            // More inputs can only lower a minimum. So the lowest minimum includes the optional
+            // inputs, and the highest minimum leaves them out. If all inputs are optional, the
+            // highest minimum is reached when only the highest input remains. For a maximum, it is
+            // the other way round.
             let includes_optional = is_min == is_low;
             let takes_min = if includes_optional || has_required { is_min } else { !is_min };
             let candidates: Vec<Exact> = if includes_optional || !has_required {
@@ -409,7 +412,8 @@ fn extreme_result(measure: &Measure, spans: &[InputSpan], end: RangeEnd) -> Opti
             apply_operator(measure, &numbers)
         }
         Operator::Stack => {
-            // An optional input counts as fully unmet or fully met. Without it, the result lies between the two.
+            // An optional input counts as fully unmet or fully met. Without it, the result lies
+            // between the two.
             let extreme = if is_low { Exact::zero() } else { Exact::one() };
             let number = |it: &InputSpan| if it.may_drop_out { extreme.clone() } else { bound(it) };
             let numbers: Vec<CountedNumber> =
@@ -425,7 +429,8 @@ enum AverageKind {
     Median,
 }
 
-/// Averages the required numbers, and adds optional ones as long as they move the average towards `end`.
+/// Averages the required numbers, and adds optional ones as long as they move the average towards
+/// `end`.
 fn extreme_average(spans: &[InputSpan], end: RangeEnd, average: AverageKind) -> Option<Exact> {
     let is_low = end == RangeEnd::Low;
     let mut included = IncludedNumbers::default();

@@ -1,8 +1,9 @@
 //! First stage of scoring: combines the answers of all respondents into one value per question.
 //!
-//! A *voice* is one person's answer. The *figure* of an option is its value, or its position if the scale has no
-//! values. An *item* (`QuestionItem`) is a question with its combined value. A *proof* is what a framework may require
-//! before an answer counts as met: evidence, a reason, a document or a test.
+//! A *voice* is one person's answer. The *figure* of an option is its value, or its position if the
+//! scale has no values. An *item* (`QuestionItem`) is a question with its combined value. A *proof*
+//! is what a framework may require before an answer counts as met: evidence, a reason, a document
+//! or a test.
 //!
 //! A check replaces the voices. Otherwise an agreed answer does, if the framework says so.
 //! A question with `depends_on` is only *asked* after
@@ -40,7 +41,8 @@ use voices::{AnswerTally, FigureKind, RespondentSet, WeightedVoices, combine_fig
 pub(crate) struct QuestionItem {
     /// Value that counts in measures and ladders.
     pub(crate) state: QuestionState,
-    /// Whether it is still unknown if this question is asked, because the question in its `depends_on` is unanswered.
+    /// Whether it is still unknown if this question is asked, because the question in its
+    /// `depends_on` is unanswered.
     pub(crate) awaits_dependency: bool,
     /// Value of the target, if a measure needs it.
     pub(crate) target: Option<CombinedValue>,
@@ -113,7 +115,8 @@ pub(crate) fn respondents_in(
     respondents.members
 }
 
-/// Marks questions as not applicable if they aren't asked because of the answers to other questions.
+/// Marks questions as not applicable if they aren't asked because of the answers to other
+/// questions.
 pub(crate) fn exclude_unasked(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -137,7 +140,8 @@ pub(crate) fn exclude_unasked(
     }
 }
 
-/// Returns the item of the question at `position` in `flat.questions`, without considering whether it is asked.
+/// Returns the item of the question at `position` in `flat.questions`, without considering whether
+/// it is asked.
 pub(crate) fn question_item(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -179,7 +183,8 @@ enum AskedState {
     Unknown,
 }
 
-/// Returns for every question whether it is asked. A question that depends on another is decided after that one.
+/// Returns for every question whether it is asked. A question that depends on another is decided
+/// after that one.
 fn asked_states(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -196,7 +201,8 @@ fn asked_states(
                 Some(other) => match states.get(&other) {
                     Some(AskedState::Yes) => is_asked_after(flat, inputs, items, current, other),
                     Some(it) => *it,
-                    // Packs with cyclic dependencies are refused. This only ensures that the loop ends.
+                    // Packs with cyclic dependencies are refused. This only ensures that the loop
+                    // ends.
                     None if path.contains(&other) => AskedState::Unknown,
                     None => {
                         path.push(other);
@@ -216,7 +222,8 @@ fn asked_states(
 
 /// Returns whether `question` is asked, given the answers to `other`, on which it depends.
 ///
-/// If `other` has a check or an agreed answer that counts, only that decides. Otherwise one matching answer is enough.
+/// If `other` has a check or an agreed answer that counts, only that decides. Otherwise one
+/// matching answer is enough.
 fn is_asked_after(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -241,7 +248,8 @@ fn is_asked_after(
     if answers.any(|it| matches_rule(&it.value)) {
         return AskedState::Yes;
     }
-    // If `other` is outside the baselines, it will never be answered. `question` is then asked unconditionally.
+    // If `other` is outside the baselines, it will never be answered. `question` is then asked
+    // unconditionally.
     let Ok(position) = flat.questions.binary_search(&other) else { return AskedState::Yes };
     if items.get(position).is_none_or(QuestionItem::is_blank) {
         AskedState::Unknown
@@ -293,7 +301,8 @@ impl<'a> QuestionContext<'a> {
             QuestionState::Value(combined) => Some(combined.option),
             QuestionState::NotApplicable(_) | QuestionState::Blank => None,
         };
-        // Whether the chosen option would be met, apart from the proof that the question may require.
+        // Whether the chosen option would be met, apart from the proof that the question may
+        // require.
         let claimed = option.and_then(|it| self.option_at(it)?.met);
         let value = match &state {
             QuestionState::Value(it) => {
@@ -327,8 +336,8 @@ impl<'a> QuestionContext<'a> {
         QuestionItem { state, awaits_dependency: false, target: self.target_value(), outcome }
     }
 
-    /// Returns the value of the target option, or of the best option if no target is set. `None` if no measure uses
-    /// targets.
+    /// Returns the value of the target option, or of the best option if no target is set. `None` if
+    /// no measure uses targets.
     fn target_value(&self) -> Option<CombinedValue> {
         if !self.flat.pack.measures.iter().any(Measure::counts_targets) {
             return None;
@@ -371,7 +380,8 @@ impl<'a> QuestionContext<'a> {
             }
     }
 
-    /// Returns the value of the signed rating; `None` if there is none, or the scale lacks its level.
+    /// Returns the value of the signed rating; `None` if there is none, or the scale lacks its
+    /// level.
     fn signed_value(&self) -> Option<(QuestionState, ValueSource)> {
         let how = ValueSource::Signed;
         let signed = self.inputs.signed_ratings.get(&self.node.id);
@@ -494,8 +504,8 @@ impl<'a> QuestionContext<'a> {
         let Some(choice) = self.option_at(option) else {
             return CombinedValue { option, value, met: None, credit: None };
         };
-        // An option with `met_if` is met for questions with a certain tag, given a proof. For example, “unmet” with a
-        // reason satisfies a question that is tagged as a recommendation.
+        // An option with `met_if` is met for questions with a certain tag, given a proof. For
+        // example, “unmet” with a reason satisfies a question that is tagged as a recommendation.
         let by_tag = choice.met_if.iter().find(|it| self.node.tags.contains(&it.tag));
         let claimed = choice.met.or((!choice.met_if.is_empty()).then_some(false));
         let mut met = by_tag.map_or(claimed, |it| Some(self.is_proven(it.needs)));
@@ -534,7 +544,8 @@ impl<'a> QuestionContext<'a> {
         }
     }
 
-    /// Returns whether the answer has a test or dated evidence that isn't older than the question allows.
+    /// Returns whether the answer has a test or dated evidence that isn't older than the question
+    /// allows.
     fn is_tested(&self, answer: &Answer) -> bool {
         let evidence_rule = self.node.evidence.as_ref();
         let max_age = evidence_rule.and_then(|it| it.max_age_days);

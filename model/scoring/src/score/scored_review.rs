@@ -1,5 +1,5 @@
-//! A result that keeps its intermediate values. After a change of answers, only the values that depend on them are
-//! recomputed.
+//! A result that keeps its intermediate values. After a change of answers, only the values that
+//! depend on them are recomputed.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -39,8 +39,8 @@ pub struct ScoredReview {
 }
 
 impl ScoredReview {
-    /// Scores `inputs`. If they differ from the inputs of `previous_review` only in answers, only the values that
-    /// depend on them are recomputed.
+    /// Scores `inputs`. If they differ from the inputs of `previous_review` only in answers, only
+    /// the values that depend on them are recomputed.
     pub fn update_or_score(
         framework: &Framework,
         inputs: &Arc<ScoringInputs>,
@@ -83,8 +83,8 @@ impl ScoredReview {
         }
     }
 
-    /// Updates the result to `inputs`. Returns `None` if more changed than answers, or if any question of the framework
-    /// depends on another one.
+    /// Updates the result to `inputs`. Returns `None` if more changed than answers, or if any
+    /// question of the framework depends on another one.
     fn update(self, framework: &Framework, inputs: &Arc<ScoringInputs>) -> Option<Self> {
         let changed_ids = inputs.questions_changed_since(&self.inputs)?;
         if changed_ids.is_empty() {

@@ -1,8 +1,10 @@
 //! A result as data: its ratings, scores and tiers, without texts or explanations.
 //!
-//! A finished review is shown from these figures, so a later change of the scoring rules doesn't change it.
+//! A finished review is shown from these figures, so a later change of the scoring rules doesn't
+//! change it.
 //!
-//! **Invariant:** [`NodeFigures`] and [`Rating`] are stored as JSON, and never gain a field or a variant.
+//! **Invariant:** [`NodeFigures`] and [`Rating`] are stored as JSON, and never gain a field or a
+//! variant.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -63,7 +65,8 @@ pub enum Rating {
 }
 
 impl Rating {
-    /// Returns the rating of `question` in `outcome`; `None` if it is an open question, or outside the review.
+    /// Returns the rating of `question` in `outcome`; `None` if it is an open question, or outside
+    /// the review.
     fn new(framework: &Framework, outcome: &ReviewOutcome, question: &NodeId) -> Option<Self> {
         let scale = framework.scale_of(framework.node(question)?)?;
         let rated = outcome.questions.get(question)?;
@@ -85,7 +88,8 @@ impl Rating {
 }
 
 impl StoredResult {
-    /// Collects the figures of `outcome`, except scores of more than [`Exact::MAX_DIGITS`] digits, which can't be read back.
+    /// Collects the figures of `outcome`, except scores of more than [`Exact::MAX_DIGITS`] digits,
+    /// which can't be read back.
     pub fn new(framework: &Framework, outcome: &ReviewOutcome) -> Self {
         let mut stored = Self { tier: rung_id(outcome.tier.as_ref()), ..Self::default() };
         for question in outcome.questions.keys() {
@@ -176,7 +180,8 @@ impl StoredResult {
 }
 
 impl LadderOutcome {
-    /// Replaces the rung that was calculated, and drops what explained it. An unknown `rung` counts as none.
+    /// Replaces the rung that was calculated, and drops what explained it. An unknown `rung` counts
+    /// as none.
     fn set_reached(&mut self, rung: Option<&RungId>) {
         let found = self.rungs.iter().enumerate().find(|(_, it)| Some(&it.id) == rung);
         let reached =

@@ -1,7 +1,7 @@
 //! Tries other answers on a review, and tells which rung of a ladder they reach.
 //!
-//! Only the values above changed questions are computed again. If one answer decides whether other questions are asked,
-//! its change affects more than that, and the review is scored from scratch.
+//! Only the values above changed questions are computed again. If one answer decides whether other
+//! questions are asked, its change affects more than that, and the review is scored from scratch.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +48,8 @@ pub(crate) struct TrialQuestion<'a> {
 }
 
 impl TrialQuestion<'_> {
-    /// Returns the change to the level at `position`, without proof; `None` if there is no such level.
+    /// Returns the change to the level at `position`, without proof; `None` if there is no such
+    /// level.
     pub(crate) fn change_to(&self, position: usize) -> Option<AnswerChange> {
         let to = self.levels.get(position)?.id.clone();
         Some(AnswerChange { question: self.id.clone(), to, proven: false })
@@ -83,7 +84,8 @@ impl<'a> Trial<'a> {
         &self.live.scheme.flat
     }
 
-    /// Returns the questions that apply or may come to apply, in the order of the framework. Call it before a change.
+    /// Returns the questions that apply or may come to apply, in the order of the framework. Call
+    /// it before a change.
     pub(crate) fn questions(&self) -> Vec<TrialQuestion<'a>> {
         let items = self.live.evaluation.items.iter().enumerate();
         let below_place = self.flat().question_range(self.place);
@@ -129,7 +131,8 @@ impl<'a> Trial<'a> {
         self.applied = changes;
     }
 
-    /// Gives the question at `position` its value with `change`, or its original one. Returns its node index.
+    /// Gives the question at `position` its value with `change`, or its original one. Returns its
+    /// node index.
     fn replace_item(&mut self, position: usize, change: Option<&AnswerChange>) -> Option<usize> {
         let flat = &self.live.scheme.flat;
         let node_index = *flat.questions.get(position)?;

@@ -19,8 +19,8 @@ pub struct AnswerChange {
     pub question: NodeId,
     /// The option that is assumed instead of the current answers.
     pub to: OptionId,
-    /// Whether the answer is also assumed to have evidence and a test, dated on the day of the result. Some rules need
-    /// such proof besides the level.
+    /// Whether the answer is also assumed to have evidence and a test, dated on the day of the
+    /// result. Some rules need such proof besides the level.
     pub proven: bool,
 }
 
@@ -33,8 +33,8 @@ pub fn what_if(
     score_review(framework, &with_changes(framework, inputs, changes))
 }
 
-/// Returns `inputs` with `changes`: as agreed answers, or as the answers of all respondents if agreed answers don't
-/// count. If there are too few answers, placeholder respondents are added.
+/// Returns `inputs` with `changes`: as agreed answers, or as the answers of all respondents if
+/// agreed answers don't count. If there are too few answers, placeholder respondents are added.
 pub(crate) fn with_changes(
     framework: &Framework,
     inputs: &ScoringInputs,
@@ -61,8 +61,9 @@ fn apply_change(framework: &Framework, inputs: &mut ScoringInputs, change: &Answ
     inputs.signed_ratings.remove(&change.question);
     inputs.kept_ratings.remove(&change.question);
     inputs.imported.questions.remove(&change.question);
-    // Number of personal answers that must exist. An agreed answer needs none, but it can't hold evidence, so a proven
-    // change needs one. Without agreed answers, a question only has a value with a quorum of answers.
+    // Number of personal answers that must exist. An agreed answer needs none, but it can't hold
+    // evidence, so a proven change needs one. Without agreed answers, a question only has a value
+    // with a quorum of answers.
     let needed = match (agreed_overrides, change.proven) {
         (true, false) => return,
         (true, true) => 1,
@@ -88,7 +89,8 @@ fn apply_change(framework: &Framework, inputs: &mut ScoringInputs, change: &Answ
         answer.value = value.clone();
         if change.proven {
             answer.basis = AnswerBasis::Tested(as_of);
-            // Rules may require evidence or a note. Their text is never shown, so a placeholder is enough.
+            // Rules may require evidence or a note. Their text is never shown, so a placeholder is
+            // enough.
             answer.evidence = vec![Evidence::of_text("assumed", kind, Some(as_of))];
             if answer.note.trim().is_empty() {
                 "assumed".clone_into(&mut answer.note);

@@ -7,8 +7,8 @@ use muster_scoring::framework::{shipped::shipped_framework, shipped_frameworks};
 /// Maximum length of an action's title, in characters. Advice is suggested as that title.
 const MAX_TITLE: usize = 200;
 
-/// Checks that each question has advice for exactly `options`, which are in alphabetical order. Each piece must name
-/// evidence, fit a title and belong to one question only.
+/// Checks that each question has advice for exactly `options`, which are in alphabetical order.
+/// Each piece must name evidence, fit a title and belong to one question only.
 fn check_advice(pack: &str, options: [&str; 3]) {
     let framework = shipped_framework(pack).unwrap();
     let mut question_by_advice = BTreeMap::new();

@@ -1,4 +1,5 @@
-//! Tests of results close to a limit, which calculators often get wrong. Most have a small framework of their own.
+//! Tests of results close to a limit, which calculators often get wrong. Most have a small
+//! framework of their own.
 
 use std::fmt::Write as _;
 
@@ -50,8 +51,9 @@ fn measure_value(outcome: &ReviewOutcome, measure: &str) -> String {
 
 /// Builds a framework that deducts points for unmet requirements.
 ///
-/// Of 110 points, `keys` costs 5, or 3 if it is partly met; `plan` costs none; `guests` and `p0` to `p29` cost one each. A
-/// result with 88 points or more is conditional, unless `plan`, `guests` or a requirement of more than one point is unmet.
+/// Of 110 points, `keys` costs 5, or 3 if it is partly met; `plan` costs none; `guests` and `p0` to
+/// `p29` cost one each. A result with 88 points or more is conditional, unless `plan`, `guests` or
+/// a requirement of more than one point is unmet.
 fn deduction_framework() -> Framework {
     let mut pack = r#"
 muster_pack: 1
@@ -102,8 +104,8 @@ nodes:
     parse_framework(pack.as_bytes())
 }
 
-/// Returns points and status if `open` of the requirements `p0` to `p29` are unmet, and all others are met except for
-/// the answers in `others`.
+/// Returns points and status if `open` of the requirements `p0` to `p29` are unmet, and all others
+/// are met except for the answers in `others`.
 fn score_deductions(open: usize, others: &str) -> (String, String) {
     let framework = deduction_framework();
     let mut answers = "keys=met plan=met guests=met".to_owned();
@@ -190,8 +192,8 @@ fn a_mean_just_below_the_limit_misses_it() {
     assert_eq!((tier(&outcome), measure_value(&outcome, "mean").as_str()), ("middle", "4.95"));
 }
 
-/// Builds a framework with practices of three levels, which count if they are largely (`LI`) or fully (`FI`)
-/// implemented.
+/// Builds a framework with practices of three levels, which count if they are largely (`LI`) or
+/// fully (`FI`) implemented.
 fn level_framework() -> Framework {
     parse_framework(
         br#"
@@ -251,7 +253,8 @@ fn levels_two_and_three_do_not_count_while_level_one_is_unmet() {
     assert_eq!(tier(&score(&level_framework(), "")), "0");
 }
 
-/// Scores the default framework. `level` returns the answer to a question, if any, by its dimension and its position there.
+/// Scores the default framework. `level` returns the answer to a question, if any, by its dimension
+/// and its position there.
 fn score_default(level: impl Fn(&str, usize) -> Option<&'static str>) -> ReviewOutcome {
     let framework = parse_framework(DEFAULT_FRAMEWORK);
     let mut answers = String::new();

@@ -1,7 +1,7 @@
 //! Tests of disagreements between respondents and between groups.
 //!
-//! In the scripts, which [`inputs`] explains, `a1: 3 dk` means that the first person answers the question `a1` with level
-//! 3, and the second with “don't know”.
+//! In the scripts, which [`inputs`] explains, `a1: 3 dk` means that the first person answers the
+//! question `a1` with level 3, and the second with “don't know”.
 
 use std::fmt::Write as _;
 
@@ -51,8 +51,8 @@ fn name(text: &str) -> Name {
     text.parse().unwrap()
 }
 
-/// Returns the answers of a script. Each line has a question and one answer for each respondent: `a1: 3 4 dk na -`
-/// means options `3` and `4`, “don't know”, “not applicable” and no answer.
+/// Returns the answers of a script. Each line has a question and one answer for each respondent:
+/// `a1: 3 4 dk na -` means options `3` and `4`, “don't know”, “not applicable” and no answer.
 fn inputs(script: &str) -> ScoringInputs {
     let mut inputs = ScoringInputs::new("2026-11-21".parse().unwrap());
     for line in script.lines().map(str::trim).filter(|it| !it.is_empty()) {

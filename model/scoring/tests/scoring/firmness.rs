@@ -1,5 +1,5 @@
-//! Property tests with random teams and the default framework: every statement on firmness is true when the review is
-//! scored again, and advice skips no level.
+//! Property tests with random teams and the default framework: every statement on firmness is true
+//! when the review is scored again, and advice skips no level.
 
 use std::sync::Arc;
 
@@ -24,8 +24,8 @@ fn level(number: usize) -> AnswerValue {
     AnswerValue::Option(format!("level{number}").parse().unwrap())
 }
 
-/// Two to four people, each with a usual level and deviations from it, and some agreed answers. Such teams are often
-/// near the limit between the two lower tiers.
+/// Two to four people, each with a usual level and deviations from it, and some agreed answers.
+/// Such teams are often near the limit between the two lower tiers.
 fn team(framework: Arc<Framework>) -> impl Strategy<Value = ScoringInputs> {
     let answers = prop::collection::vec(prop::option::weighted(0.9, 0_usize..3), QUESTIONS);
     let people = prop::collection::vec((1_usize..3, answers), 2..5);

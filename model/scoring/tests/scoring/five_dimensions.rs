@@ -29,8 +29,8 @@ fn scored_questions(framework: &Framework) -> Vec<&Node> {
     framework.questions().into_iter().filter(|it| it.scale.is_some()).collect()
 }
 
-/// Scores answers of one respondent. `level` returns the level for a question, if it is answered; `exercise` is the
-/// date of the last exercise.
+/// Scores answers of one respondent. `level` returns the level for a question, if it is answered;
+/// `exercise` is the date of the last exercise.
 fn score(
     framework: &Framework,
     level: impl Fn(&str) -> Option<u8>,
@@ -174,7 +174,8 @@ fn a_partly_answered_dimension_has_a_provisional_score() {
     assert!(outcome.provisional.is_some());
 }
 
-/// Returns the tier if the questions in `special` have these levels or no answer, and all others have `usual`.
+/// Returns the tier if the questions in `special` have these levels or no answer, and all others
+/// have `usual`.
 fn tier_with(usual: u8, special: &[(&str, Option<u8>)]) -> String {
     let level = |question: &str| {
         let found = special.iter().find(|(id, _)| *id == question);

@@ -11,7 +11,8 @@ use muster_scoring::{
     score::{self, ScoringInputs},
 };
 
-/// Describes the next rungs after one respondent answered. `answers` are pairs of question and option.
+/// Describes the next rungs after one respondent answered. `answers` are pairs of question and
+/// option.
 fn next_rungs(pack: &str, answers: &[(&str, &str)]) -> Vec<String> {
     let framework = shipped_framework(pack).unwrap();
     let mut inputs = ScoringInputs::new(Date::new(2026, 11, 1).unwrap());

@@ -1,6 +1,7 @@
-//! Tests of frameworks and scoring through the public interface. They form one program, so that it is linked once.
-//! Published results of other tools are checked in `tests/conformance`.
-// `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs `cfg(test)`.
+//! Tests of frameworks and scoring through the public interface. They form one program, so that it
+//! is linked once. Published results of other tools are checked in `tests/conformance`.
+// `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs
+// `cfg(test)`.
 #![cfg(test)]
 
 mod advice;

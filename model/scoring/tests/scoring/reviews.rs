@@ -1,7 +1,7 @@
 //! Tests of scoring with small frameworks.
 //!
-//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers `q1` with option 4, and
-//! `q2` with “not applicable”.
+//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers
+//! `q1` with option 4, and `q2` with “not applicable”.
 
 mod notation;
 mod operators;
@@ -25,8 +25,8 @@ use muster_scoring::{
 
 use self::notation::{data_text, source_text};
 
-/// Five dimensions with one question each, and tiers like those of the default framework. The ids of options are their
-/// values.
+/// Five dimensions with one question each, and tiers like those of the default framework. The ids
+/// of options are their values.
 const FIVE: &str = r#"
 muster_pack: 1
 id: five
@@ -99,7 +99,8 @@ fn id(text: &str) -> OptionId {
     text.parse().unwrap()
 }
 
-/// Returns the value that a script calls `text`: an option, `na` for “not applicable” or `dk` for “don't know”.
+/// Returns the value that a script calls `text`: an option, `na` for “not applicable” or `dk` for
+/// “don't know”.
 fn answer_value(text: &str) -> AnswerValue {
     match text {
         "na" => AnswerValue::NotApplicable { reason: "not here".to_owned() },
@@ -108,8 +109,8 @@ fn answer_value(text: &str) -> AnswerValue {
     }
 }
 
-/// Returns an answer of a script: `4`, `4@2026-05-01` if it was tested on that day, with a record of the exercise, or
-/// `4@doc` if it is documented.
+/// Returns an answer of a script: `4`, `4@2026-05-01` if it was tested on that day, with a record
+/// of the exercise, or `4@doc` if it is documented.
 fn answer(text: &str) -> Answer {
     let Some((text, basis)) = text.split_once('@') else { return Answer::new(answer_value(text)) };
     let answer = Answer::new(answer_value(text));
@@ -127,8 +128,9 @@ fn no_answers() -> ScoringInputs {
 
 /// Returns the inputs that a script describes.
 ///
-/// `alice: l=3 s=na` means that Alice answers question `l` with option `3` ([`answer`]) and `s` with “not applicable”.
-/// `agreed: l=4` sets an agreed answer, `fact: incidents=2` a fact, and `role: alice=it` a role.
+/// `alice: l=3 s=na` means that Alice answers question `l` with option `3` ([`answer`]) and `s`
+/// with “not applicable”. `agreed: l=4` sets an agreed answer, `fact: incidents=2` a fact, and
+/// `role: alice=it` a role.
 fn inputs(script: &str) -> ScoringInputs {
     let mut inputs = no_answers();
     for line in script.lines().map(str::trim).filter(|it| !it.is_empty()) {
@@ -148,8 +150,8 @@ fn inputs(script: &str) -> ScoringInputs {
     inputs
 }
 
-/// Formats the tier, the range of possible tiers (“band”) and all measures. “At most” marks a range that may be wider
-/// than necessary.
+/// Formats the tier, the range of possible tiers (“band”) and all measures. “At most” marks a range
+/// that may be wider than necessary.
 fn render(outcome: &ReviewOutcome) -> String {
     let tier = |tier: &Option<Tier>| tier.as_ref().map_or("-".to_owned(), |it| it.name.clone());
     let mut out = format!("tier: {}", tier(&outcome.tier));
@@ -402,7 +404,8 @@ fn a_result_explains_its_conditions_and_figures() {
     "#]].assert_eq(&out);
 }
 
-/// Returns a framework with ten questions on a scale from 1 to 5, the given measure `total`, and `extra` keys.
+/// Returns a framework with ten questions on a scale from 1 to 5, the given measure `total`, and
+/// `extra` keys.
 fn ten_questions(measure: &str, extra: &str) -> String {
     let mut questions = String::new();
     for it in 0..10 {

@@ -73,8 +73,8 @@ fn nis2_asks_about_all_ten_measures_and_gives_no_verdict() {
     assert!(framework.pack().purpose["en"].contains("no verdict of compliance"));
 }
 
-/// Returns the tier if all questions of each dimension have the given level (`-`: no answer). `record` is
-/// the date of the exercise record.
+/// Returns the tier if all questions of each dimension have the given level (`-`: no answer).
+/// `record` is the date of the exercise record.
 fn tier(levels: [&str; 5], record: Option<&str>) -> Option<String> {
     let framework = shipped_frameworks().remove(0);
     let mut inputs = ScoringInputs::new("2026-11-21".parse().unwrap());

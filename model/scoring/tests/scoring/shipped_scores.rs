@@ -1,5 +1,5 @@
-//! Test that scores every shipped framework with several sets of answers, so that unintended changes to their rules
-//! show.
+//! Test that scores every shipped framework with several sets of answers, so that unintended
+//! changes to their rules show.
 
 use std::{collections::BTreeMap, fmt::Write as _};
 
@@ -26,7 +26,8 @@ const ANSWER_SETS: [(&str, ChooseAnswer); 5] = [
     ("nothing", |_, _| None),
 ];
 
-/// Scores answers of one respondent, each with a reason, and tested and recorded on the day of the review.
+/// Scores answers of one respondent, each with a reason, and tested and recorded on the day of the
+/// review.
 fn score(framework: &Framework, choose: ChooseAnswer) -> ReviewOutcome {
     let mut inputs = ScoringInputs::new("2026-11-21".parse().unwrap());
     let person = MemberId::from_bytes([7; 16]);
@@ -44,7 +45,8 @@ fn score(framework: &Framework, choose: ChooseAnswer) -> ReviewOutcome {
     score_review(framework, &inputs)
 }
 
-/// Returns the options of a scale, lowest first, without those for “not applicable” and for no answer.
+/// Returns the options of a scale, lowest first, without those for “not applicable” and for no
+/// answer.
 fn levels(scale: &Scale) -> Vec<AnswerValue> {
     let is_level =
         |id| Some(id) != scale.na_option.as_ref() && Some(id) != scale.blank_option.as_ref();
@@ -56,9 +58,9 @@ fn tier_id(tier: Option<&Tier>) -> &str {
     tier.map_or("-", |it| it.id.as_str())
 }
 
-/// Describes a result like `strategic, 3; 4 × strategic, 1 × early-stage`: the tier and the overall score, then the tiers
-/// of the dimensions, each with the number of dimensions that reach it. A tier that isn't determined is `-`, with the
-/// lowest and highest possible one in brackets.
+/// Describes a result like `strategic, 3; 4 × strategic, 1 × early-stage`: the tier and the overall
+/// score, then the tiers of the dimensions, each with the number of dimensions that reach it. A
+/// tier that isn't determined is `-`, with the lowest and highest possible one in brackets.
 fn describe_outcome(outcome: &ReviewOutcome) -> String {
     let root = outcome.measures.iter().find(|it| it.node.is_none());
     let score = root.and_then(|it| it.value.as_ref());
@@ -198,8 +200,8 @@ fn score_group(framework: &Framework) -> ReviewOutcome {
     score_review(framework, &inputs)
 }
 
-/// Signatures cover every figure. If a line changes although its pack didn't, the change needs a new scoring version, and
-/// earlier reviews have to keep these results.
+/// Signatures cover every figure. If a line changes although its pack didn't, the change needs a
+/// new scoring version, and earlier reviews have to keep these results.
 #[test]
 fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
     let mut out = String::new();

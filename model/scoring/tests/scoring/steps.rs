@@ -43,7 +43,8 @@ fn rank_at(outcome: &ReviewOutcome, node: Option<&NodeId>) -> Option<usize> {
     ladder.reached.as_ref().map(|it| it.rank)
 }
 
-/// Returns two people's answers around `typical`, a percentage of the scale. A few questions stay unanswered.
+/// Returns two people's answers around `typical`, a percentage of the scale. A few questions stay
+/// unanswered.
 fn generated_inputs(framework: &Framework, typical: usize, noise: &[usize]) -> ScoringInputs {
     let mut inputs = ScoringInputs::new(today());
     let mut noise = noise.iter().cycle();
@@ -103,7 +104,8 @@ proptest! {
     }
 }
 
-/// Returns the steps of the default framework to `rank`. `level_of` gets each question with its position in its dimension.
+/// Returns the steps of the default framework to `rank`. `level_of` gets each question with its
+/// position in its dimension.
 fn default_steps(rank: usize, level_of: impl Fn(&str, usize) -> u8) -> Vec<AnswerChange> {
     let framework = shipped_framework("five-dimensions").unwrap();
     let mut inputs = ScoringInputs::new(today());

@@ -1,4 +1,5 @@
-//! A stored result is shown as it was, whatever is calculated today. Other answers stand for other rules.
+//! A stored result is shown as it was, whatever is calculated today. Other answers stand for other
+//! rules.
 
 use muster_base::ids::MemberId;
 use muster_scoring::{

@@ -35,7 +35,8 @@ impl ActionPlan {
         Estimate { due: copied.due.or(due), cost: copied.cost.or(cost) }
     }
 
-    /// Returns the follow-ups with which a copy of the plan, which has no history, keeps the estimates.
+    /// Returns the follow-ups with which a copy of the plan, which has no history, keeps the
+    /// estimates.
     pub fn estimate_entries(&self) -> impl Iterator<Item = FollowUpEntry> {
         let all = self.work().map(|it| (it.id, self.estimate(it)));
         all.filter(|(_, estimate)| *estimate != Estimate::default())

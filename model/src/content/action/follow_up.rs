@@ -1,7 +1,8 @@
-//! Follow-ups, which can be written on any day: findings, checks between reviews, the summary, paragraphs on dimensions,
-//! the decision asked for, and completed routines.
+//! Follow-ups, which can be written on any day: findings, checks between reviews, the summary,
+//! paragraphs on dimensions, the decision asked for, and completed routines.
 //!
-//! **Invariant:** they are no input of the review that they name, so they change neither its result nor its signature.
+//! **Invariant:** they are no input of the review that they name, so they change neither its result
+//! nor its signature.
 
 use muster_base::{
     exact::Exact,
@@ -26,7 +27,8 @@ pub enum FollowUpKey {
     Finding(Name, FindingField),
     /// The check of a question after a review.
     Check(ReviewId, NodeId),
-    /// The check that a retest has overwritten, with a [`FollowUpValue::Check`]. It returns if the retest is withdrawn.
+    /// The check that a retest has overwritten, with a [`FollowUpValue::Check`]. It returns if the
+    /// retest is withdrawn.
     ReplacedCheck {
         review: ReviewId,
         question: NodeId,
@@ -66,7 +68,8 @@ pub enum FollowUpValue {
 }
 
 impl FollowUpValue {
-    /// Returns whether both say the same, whoever wrote them and when. Two records of one finding always do.
+    /// Returns whether both say the same, whoever wrote them and when. Two records of one finding
+    /// always do.
     pub(crate) fn agrees_with(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Finding(FindingEntry::Record(_)), _) => true,
@@ -99,7 +102,8 @@ impl FollowUpValue {
 pub struct WrittenSummary {
     pub text: String,
     pub day: Date,
-    /// The [`result_mark`](muster_scoring::score::result_mark) of the result that it was written about.
+    /// The [`result_mark`](muster_scoring::score::result_mark) of the result that it was written
+    /// about.
     pub about: String,
 }
 

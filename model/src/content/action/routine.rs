@@ -30,7 +30,8 @@ impl Routine {
         Self { months, figure: cadence.figure.clone() }
     }
 
-    /// Returns the suggested first day of a routine that is added `today`. It may never have been done, so that is soon.
+    /// Returns the suggested first day of a routine that is added `today`. It may never have been
+    /// done, so that is soon.
     pub fn first_day(today: Date) -> Date {
         today.plus_months(1).unwrap_or(today)
     }

@@ -1,10 +1,13 @@
-//! Causal order of operations: tells whether one follows from another, without walking the graph of parents.
+//! Causal order of operations: tells whether one follows from another, without walking the graph of
+//! parents.
 //!
-//! The operations are laid out in chains. In each chain, every operation follows from the one before it. An operation
-//! stores how many operations of every other chain precede it. In `a ← b ← c`, with a fork `a ← d` and a merge `m` of
-//! `c` and `d`, the chains are `a b c m` and `d`; `m` stores that one operation of the second chain precedes it.
+//! The operations are laid out in chains. In each chain, every operation follows from the one
+//! before it. An operation stores how many operations of every other chain precede it. In
+//! `a ← b ← c`, with a fork `a ← d` and a merge `m` of `c` and `d`, the chains are `a b c m` and
+//! `d`; `m` stores that one operation of the second chain precedes it.
 //!
-//! An operation that merely continues a chain has the same counts as its parent, so both share one map.
+//! An operation that merely continues a chain has the same counts as its parent, so both share one
+//! map.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -25,7 +28,8 @@ struct CausalPosition {
     chain: usize,
     /// Place in its chain, from 0.
     index: usize,
-    /// Number of operations of each other chain that precede this one; chains without any are left out.
+    /// Number of operations of each other chain that precede this one; chains without any are left
+    /// out.
     ancestor_counts: Arc<BTreeMap<usize, usize>>,
 }
 
@@ -44,7 +48,8 @@ impl CausalIndex {
     pub(crate) fn add_operation(&mut self, id: EnvelopeId, parents: &[EnvelopeId]) {
         let parents: Vec<CausalPosition> =
             parents.iter().filter_map(|it| self.nodes.get(it)).cloned().collect();
-        // The operation continues the chain of a parent that is the last of its chain. Otherwise it begins a new chain.
+        // The operation continues the chain of a parent that is the last of its chain. Otherwise it
+        // begins a new chain.
         let chain_end =
             parents.iter().find(|it| self.chain_lengths.get(it.chain) == Some(&(it.index + 1)));
         let (chain, index) =
@@ -74,7 +79,8 @@ impl CausalIndex {
     }
 }
 
-/// Returns how many operations of each chain are among `parents` or precede them, except for `own_chain`.
+/// Returns how many operations of each chain are among `parents` or precede them, except for
+/// `own_chain`.
 fn join_positions(parents: &[CausalPosition], own_chain: usize) -> BTreeMap<usize, usize> {
     let mut joined: BTreeMap<usize, usize> = BTreeMap::new();
     for parent in parents {

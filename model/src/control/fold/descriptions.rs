@@ -21,8 +21,9 @@ pub(super) fn describe_operation(
     let by = control.member_id_of(&entry.author).and_then(|it| control.members.get(&it));
     let author = by.map(|it| it.id);
     let recorder = control.recorder_of(&entry.author);
-    // A guest's *recorder* is the facilitator who holds the guest's keys. To remove the guest, the recorder signs with
-    // those keys, so the operation looks as if the guest had left. The event names the recorder instead.
+    // A guest's *recorder* is the facilitator who holds the guest's keys. To remove the guest, the
+    // recorder signs with those keys, so the operation looks as if the guest had left. The event
+    // names the recorder instead.
     if let (Op::Remove { member, .. }, Some(recorder)) = (&entry.body.op, recorder) {
         return HistoryEvent {
             who: Some(control.name_of(recorder).to_owned()),
@@ -233,7 +234,8 @@ impl EventDescriber<'_> {
         }
     }
 
-    /// Describes a join request. One for a further device names the member, whatever name the device gave.
+    /// Describes a join request. One for a further device names the member, whatever name the
+    /// device gave.
     fn describe_request(&self, invite: InviteId, name: &str) -> EventKind {
         let member = self.control.invites.get(&invite).and_then(|it| it.member);
         EventKind::ReceivedRequest(

@@ -1,13 +1,16 @@
 //! Disputes: histories in which owners take rights from each other.
 //!
-//! The history can't tell a late removal from a backdated one, so no ranking decides it safely. But a device knows what
-//! it applied first. It keeps that, and *sets aside* an operation, with its descendants, if the fold would otherwise
+//! The history can't tell a late removal from a backdated one, so no ranking decides it safely. But
+//! a device knows what it applied first. It keeps that, and *sets aside* an operation, with its
+//! descendants, if the fold would otherwise
 //!
-//! - void an *ouster*: a revocation of an owner or an owner's device that had effect for its author, or
+//! - void an *ouster*: a revocation of an owner or an owner's device that had effect for its
+//!   author, or
 //! - let its target take back, by revoking themselves, what the ouster built on.
 //!
-//! What remains is a *side*. If several sides arrive together and the user is a member of more than one, the device
-//! stays where it was until the user chooses. Without a dispute, the order of arrival makes no difference.
+//! What remains is a *side*. If several sides arrive together and the user is a member of more than
+//! one, the device stays where it was until the user chooses. Without a dispute, the order of
+//! arrival makes no difference.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -68,7 +71,8 @@ pub(crate) struct Standpoint {
     pub(crate) applied: Operations,
     /// The device, and the recovery code if that was entered.
     pub(crate) keys: Vec<DeviceId>,
-    /// For each revocation: whether it is an ouster. That takes a fold, and is only needed for void ones.
+    /// For each revocation: whether it is an ouster. That takes a fold, and is only needed for void
+    /// ones.
     ousters: BTreeMap<EnvelopeId, OnceLock<Option<Ouster>>>,
 }
 
@@ -125,8 +129,8 @@ impl ControlState {
         self.log.iter().filter_map(|it| Some((it.op, it.reject_reason?)))
     }
 
-    /// Returns each effective revocation of its author's own rights, with each void operation to which it applies. Such a
-    /// revocation needs no role, so an ouster doesn't void it.
+    /// Returns each effective revocation of its author's own rights, with each void operation to
+    /// which it applies. Such a revocation needs no role, so an ouster doesn't void it.
     fn voided_by_own_member<'a>(
         &self,
         entries: &'a Entries,
@@ -226,8 +230,9 @@ impl<'a> Trial<'a> {
                 .any(|(revocation, void)| self.undermines_ouster(state, revocation, void))
     }
 
-    /// Returns whether `revocation` comes from the target of a concurrent ouster, and `void` is either by the ouster's author,
-    /// or was known to it and is a signature or in a fork of the target's log.
+    /// Returns whether `revocation` comes from the target of a concurrent ouster, and `void` is
+    /// either by the ouster's author, or was known to it and is a signature or in a fork of the
+    /// target's log.
     fn undermines_ouster(
         &self,
         state: &ControlState,
@@ -256,7 +261,8 @@ impl<'a> Trial<'a> {
             })
     }
 
-    /// Returns the title of a review that is signed in the applied history, and that `state` has never had.
+    /// Returns the title of a review that is signed in the applied history, and that `state` has
+    /// never had.
     fn lost_review(&self, state: &ControlState) -> Option<&String> {
         let mut reviews = self.applied_state.reviews.values();
         reviews
@@ -333,9 +339,9 @@ impl<'a> Trial<'a> {
                 kept.extend(rest);
                 return Side { kept, claims, state };
             }
-            // Any kind of operation can void an ouster indirectly, so the culprit is found by bisection.
-            // Invariant: the first `fitting` operations are consistent with `kept`, and the first
-            // `too_many` aren't.
+            // Any kind of operation can void an ouster indirectly, so the culprit is found by
+            // bisection. Invariant: the first `fitting` operations are consistent with `kept`, and
+            // the first `too_many` aren't.
             let mut fitting = 0;
             let mut too_many = rest.len();
             while too_many - fitting > 1 {
@@ -354,7 +360,8 @@ impl<'a> Trial<'a> {
         }
     }
 
-    /// Returns a side for each claim that fits the applied history: it lost only to something that arrived with it.
+    /// Returns a side for each claim that fits the applied history: it lost only to something that
+    /// arrived with it.
     fn find_other_sides(&self, first: &Side) -> Vec<Side> {
         let mut sides = Vec::<Side>::new();
         let mut untried = first.claims.clone();
@@ -403,8 +410,8 @@ impl<'a> Trial<'a> {
         state
     }
 
-    /// In a restore, returns the only side whose contested operations knew the recovery code. A removal comes with a new
-    /// code, so that is the remover's side.
+    /// In a restore, returns the only side whose contested operations knew the recovery code. A
+    /// removal comes with a new code, so that is the remover's side.
     fn side_of_code<'s>(&self, sides: &[&'s Side]) -> Option<&'s Side> {
         let code = sides.first()?.state.recovery_codes.last()?.op;
         let claims =

@@ -15,7 +15,8 @@ pub enum ErasureOrder {
     Texts(WithdrawnTexts),
 }
 
-/// Envelopes to erase. The fold doesn't know who wrote them, so an entry with a device holds only if that device did.
+/// Envelopes to erase. The fold doesn't know who wrote them, so an entry with a device holds only
+/// if that device did.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct WithdrawnTexts(pub(super) BTreeSet<(EnvelopeId, Option<DeviceId>)>);
 
@@ -44,7 +45,8 @@ impl WithdrawnTexts {
 }
 
 impl ControlState {
-    /// Returns whether an owner erased the notes of `review`, and it takes no new ones. No reply to it is kept then.
+    /// Returns whether an owner erased the notes of `review`, and it takes no new ones. No reply to
+    /// it is kept then.
     pub fn has_erased_notes(&self, review: ReviewId) -> bool {
         self.erasure.erased_reviews.contains(&review)
             && self
@@ -60,8 +62,8 @@ impl ControlState {
         plans.chain(reviews).map(move |it| it.of(member).id())
     }
 
-    /// Returns the current and former devices whose texts the user of `device` may withdraw for `member`: the user's
-    /// own, and the stand-ins with which they recorded for `member`.
+    /// Returns the current and former devices whose texts the user of `device` may withdraw for
+    /// `member`: the user's own, and the stand-ins with which they recorded for `member`.
     pub(super) fn devices_written_with(&self, device: DeviceId, member: MemberId) -> Vec<DeviceId> {
         let current = self.device_cards().map(|(member, card)| (member.id, card));
         let former = self.former.values().map(|it| (it.member, &it.card));

@@ -1,13 +1,15 @@
 //! Exemptions: operations that let others count although a revocation hadn't seen them.
 //!
-//! A revocation voids all operations of its target that its author hadn't seen, because they could be backdated. Honest
-//! *late work* looks the same, so it counts only when an owner accepts it with [`ControlOp::DecideWork`]. The revocation
-//! is then read after the accepted operations. These never change rights or erase anything.
+//! A revocation voids all operations of its target that its author hadn't seen, because they could
+//! be backdated. Honest *late work* looks the same, so it counts only when an owner accepts it with
+//! [`ControlOp::DecideWork`]. The revocation is then read after the accepted operations. These
+//! never change rights or erase anything.
 //!
-//! An *ending*, which is a reveal or a finish, grants an exemption too: the lane keys and submissions of a removed member count if its
-//! author had seen them, but not the revocation.
+//! An *ending*, which is a reveal or a finish, grants an exemption too: the lane keys and
+//! submissions of a removed member count if its author had seen them, but not the revocation.
 //!
-//! In the code, `past.includes(a, b)` means that the author of operation `a` had seen `b`, or that both are the same.
+//! In the code, `past.includes(a, b)` means that the author of operation `a` had seen `b`, or that
+//! both are the same.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,7 +43,8 @@ impl Exemptions {
                     .member_id_of(device)
                     .is_some_and(|it| revocation.kind.applies_to(**device, it))
             });
-            // Work that can only be read after the revocation is left out, because both would wait for each other forever.
+            // Work that can only be read after the revocation is left out, because both would wait
+            // for each other forever.
             let later = exemptions.operations_read_after(past, id);
             let accepted = targets.flat_map(|it| control.accepted_work(*it)).filter(|op| {
                 read.contains(op)
@@ -56,7 +59,8 @@ impl Exemptions {
         exemptions
     }
 
-    /// Returns `first` and the operations that can only be read after it, because of the work accepted so far.
+    /// Returns `first` and the operations that can only be read after it, because of the work
+    /// accepted so far.
     fn operations_read_after(&self, past: &CausalIndex, first: EnvelopeId) -> BTreeSet<EnvelopeId> {
         let mut later = BTreeSet::from([first]);
         let mut to_visit = vec![first];
@@ -82,8 +86,9 @@ impl Exemptions {
 
     /// Returns whether `entry` counts although `revocation` removed its author.
     ///
-    /// This applies only to lane keys and submissions that were written without knowing of the revocation. The author
-    /// of an ending of their review must have seen `entry`, but not the revocation.
+    /// This applies only to lane keys and submissions that were written without knowing of the
+    /// revocation. The author of an ending of their review must have seen `entry`, but not the
+    /// revocation.
     pub(super) fn is_kept_by_ending(
         &self,
         past: &CausalIndex,

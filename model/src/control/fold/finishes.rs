@@ -1,11 +1,14 @@
 //! Finishes of a review, and the corrections that reopen it.
 //!
-//! A *finish* lists what counts. Operations that it hadn't seen take effect as usual, but at the end of a reading the
-//! list replaces their pins and assignments. So nothing concurrent changes a finished result.
+//! A *finish* lists what counts. Operations that it hadn't seen take effect as usual, but at the
+//! end of a reading the list replaces their pins and assignments. So nothing concurrent changes a
+//! finished result.
 //!
-//! A finish *stands* until another one names it. Concurrent ones all stand, and one of them is shown.
+//! A finish *stands* until another one names it. Concurrent ones all stand, and one of them is
+//! shown.
 //!
-//! Functions with `is_seen` consider only the operations that it accepts, and so answer as one author would have.
+//! Functions with `is_seen` consider only the operations that it accepts, and so answer as one
+//! author would have.
 
 use std::{
     cmp::Reverse,
@@ -44,8 +47,8 @@ pub struct FoldedFinish {
     pub names: Arc<FixedNames>,
     /// The amendments that the author had seen.
     pub(super) amendments: Vec<Amendment>,
-    /// A lane that `state` doesn't list as it was pinned when the finish was read. In a fold without concurrent
-    /// operations, that proves a false list.
+    /// A lane that `state` doesn't list as it was pinned when the finish was read. In a fold
+    /// without concurrent operations, that proves a false list.
     pub(crate) altered_lane: Option<MemberId>,
     /// Signatures in the order of the history, the author's first.
     pub signatures: Vec<FoldedSignature>,
@@ -101,8 +104,8 @@ impl FoldedReview {
         self.standing_finishes().first().copied()
     }
 
-    /// Returns the finishes that no other one replaces. The latest version comes first, then the one with the most
-    /// signers, then that of the most senior author.
+    /// Returns the finishes that no other one replaces. The latest version comes first, then the
+    /// one with the most signers, then that of the most senior author.
     pub fn standing_finishes(&self) -> Vec<&FoldedFinish> {
         self.standing_among(&|_| true)
     }

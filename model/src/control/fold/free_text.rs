@@ -21,7 +21,8 @@ pub struct FoldedErasures {
 }
 
 impl ControlState {
-    /// Returns whether `reader` may read `stream`. All members read comments; facilitators and the author read notes.
+    /// Returns whether `reader` may read `stream`. All members read comments; facilitators and the
+    /// author read notes.
     pub fn reads_free_text(&self, stream: FreeTextStream, reader: &Member) -> bool {
         let is_own = reader.id == stream.member;
         let is_facilitator = reader.role >= Role::Facilitator;

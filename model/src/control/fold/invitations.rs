@@ -17,7 +17,8 @@ use crate::control::{
 
 /// Most devices that wait with one ticket. Its holder can send any number of requests.
 const MAX_WAITING: usize = 100;
-/// Days for which a lasting invitation admits unasked, counted from its making or from a later due date.
+/// Days for which a lasting invitation admits unasked, counted from its making or from a later due
+/// date.
 const FRESH_DAYS: i64 = 60;
 
 /// An invitation that was made with [`Invite::WHILE_COLLECTING`].
@@ -36,15 +37,16 @@ impl FoldedReview {
 }
 
 impl LaneSubmission {
-    /// Returns whether `claim` adds nothing: this is the same reply, a later one, or was made after the admission.
+    /// Returns whether `claim` adds nothing: this is the same reply, a later one, or was made after
+    /// the admission.
     pub(super) fn covers_reply(&self, device: DeviceId, claim: &ReplyClaim) -> bool {
         self.device == device && self.reply_length.is_none_or(|it| it >= claim.length)
     }
 }
 
 impl ControlState {
-    /// Lets lasting invitations expire with the last of their reviews. This follows the reading, so that a reveal never
-    /// voids a concurrent admission.
+    /// Lets lasting invitations expire with the last of their reviews. This follows the reading, so
+    /// that a reveal never voids a concurrent admission.
     pub(super) fn expire_lasting_invites(&mut self) {
         let end_of = |id: &ReviewId| {
             let ends = self.reviews.get(id)?.ends_of_collecting();
@@ -58,9 +60,11 @@ impl ControlState {
         }
     }
 
-    /// Returns the reason why no device takes requests or replies with `invite` any more. The fold doesn't depend on it.
+    /// Returns the reason why no device takes requests or replies with `invite` any more. The fold
+    /// doesn't depend on it.
     ///
-    /// The removal of the inviter's device ends nothing: the holder may have answers, and waits for a decision.
+    /// The removal of the inviter's device ends nothing: the holder may have answers, and waits for
+    /// a decision.
     pub fn invitation_end(&self, invite: InviteId, now: Timestamp) -> Option<InvitationEnd> {
         let invite = self.invites.get(&invite)?;
         let (made, _) = self.invited_by.get(&invite.id)?;
@@ -134,8 +138,9 @@ impl ControlState {
         }
     }
 
-    /// Returns whether `invite` lasts only because collecting was never ended. An old email must not let its reader in
-    /// for good. The fold doesn't depend on this, so an admission by an earlier version still counts.
+    /// Returns whether `invite` lasts only because collecting was never ended. An old email must
+    /// not let its reader in for good. The fold doesn't depend on this, so an admission by an
+    /// earlier version still counts.
     fn is_stale(&self, invite: &Invite, now: Timestamp) -> bool {
         let Some(lasting) = self.lasting_invites.get(&invite.id) else { return false };
         let due_dates = lasting.reviews.iter().filter_map(|it| self.review(*it)?.due);
@@ -150,7 +155,8 @@ impl ControlState {
             .filter(|it| it.id == invite.id || it.repeats(invite))
     }
 
-    /// Returns whether `device` admits the holder of `invite`, who gave `name`, without asking its user.
+    /// Returns whether `device` admits the holder of `invite`, who gave `name`, without asking its
+    /// user.
     ///
     /// That holds for one device at most, even if several have invited the person in turn.
     pub fn admits_unasked(
@@ -181,16 +187,17 @@ impl ControlState {
             && self.invitations_like(invite).find(is_usable).is_some_and(is_made_here)
     }
 
-    /// Returns whether the holder of `invite` may wait for a decision. A revoked invitation may come from a stolen
-    /// laptop, so it serves only a new person or a guest, who has no device of their own.
+    /// Returns whether the holder of `invite` may wait for a decision. A revoked invitation may
+    /// come from a stolen laptop, so it serves only a new person or a guest, who has no device of
+    /// their own.
     pub(super) fn takes_requests(&self, invite: &Invite) -> bool {
         let is_guest =
             |id| self.members.get(&id).is_some_and(|it| it.guest && it.removed.is_none());
         !invite.revoked || invite.member.is_none_or(is_guest)
     }
 
-    /// Returns whether a request of `device` with `invite` changes the list of those that wait. It replaces a request
-    /// with an earlier invitation.
+    /// Returns whether a request of `device` with `invite` changes the list of those that wait. It
+    /// replaces a request with an earlier invitation.
     ///
     /// # Errors
     ///
@@ -221,7 +228,8 @@ impl ControlState {
         devices.filter(|it| self.member_id_of(it).is_none() && !self.requests.contains_key(it))
     }
 
-    /// Returns whether the reply of `device` is no longer needed: it was delivered or replaced, or can never count.
+    /// Returns whether the reply of `device` is no longer needed: it was delivered or replaced, or
+    /// can never count.
     pub fn is_reply_settled(&self, invite: InviteId, device: DeviceId, claim: &ReplyClaim) -> bool {
         let lane = self.reviews.get(&claim.review).and_then(|it| it.lanes.get(&claim.member));
         let is_turned_down = match self.devices.get(&device) {

@@ -1,8 +1,9 @@
 //! The keys that the history names, and the rule by which they are retired.
 //!
-//! A *change of rights* is a member's operation that removes a member or device, sets a role or replaces the recovery code,
-//! with or without effect; or a member's admission that has no effect or gives a guest their own device. Each one
-//! retires every key. The known holders of a key don't matter: copies may exist that haven't arrived.
+//! A *change of rights* is a member's operation that removes a member or device, sets a role or
+//! replaces the recovery code, with or without effect; or a member's admission that has no effect
+//! or gives a guest their own device. Each one retires every key. The known holders of a key don't
+//! matter: copies may exist that haven't arrived.
 
 use std::collections::BTreeMap;
 
@@ -46,7 +47,8 @@ impl ControlState {
         })
     }
 
-    /// Notes a member's operation if it is a change of rights. Those of others don't count, so that they can't force new keys.
+    /// Notes a member's operation if it is a change of rights. Those of others don't count, so that
+    /// they can't force new keys.
     pub(super) fn note_rights_change(
         &mut self,
         entry: &ControlEntry,

@@ -1,7 +1,8 @@
 //! The answers that a finish lists count, whatever has become of their authors.
 //!
-//! A revocation that the finish hadn't seen can void a respondent's admission or lane key. Their published keys, name and
-//! role are then taken from the history as the finish saw it. That follows the last reading, so it gives nobody a right.
+//! A revocation that the finish hadn't seen can void a respondent's admission or lane key. Their
+//! published keys, name and role are then taken from the history as the finish saw it. That follows
+//! the last reading, so it gives nobody a right.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -13,7 +14,8 @@ use crate::control::op::{ControlEntry, ControlOp};
 type Entries = BTreeMap<EnvelopeId, ControlEntry>;
 
 impl ControlState {
-    /// Completes each finish that lists a non-member, or has seen a void announcement of a lane key.
+    /// Completes each finish that lists a non-member, or has seen a void announcement of a lane
+    /// key.
     pub(super) fn keep_listed_answers(
         &mut self,
         entries: &Entries,

@@ -1,10 +1,12 @@
 //! Marks on devices that their member didn't admit.
 //!
-//! A signature proves a device, not a person. An owner can admit a device for any member, which is the way back after a
-//! lost laptop, and could keep that device. So such a device is *marked* until an unmarked device of the same member
-//! approves it. A device that the recovery code admitted is marked too.
+//! A signature proves a device, not a person. An owner can admit a device for any member, which is
+//! the way back after a lost laptop, and could keep that device. So such a device is *marked* until
+//! an unmarked device of the same member approves it. A device that the recovery code admitted is
+//! marked too.
 //!
-//! A mark takes no rights away. It is shown beside what the device wrote, and stays when the device is revoked.
+//! A mark takes no rights away. It is shown beside what the device wrote, and stays when the device
+//! is revoked.
 
 use muster_base::{
     ids::{DeviceId, MemberId},
@@ -24,7 +26,8 @@ pub struct DeviceMark {
     pub reason: MarkReason,
     /// Time of the admission, as claimed.
     pub at: Timestamp,
-    /// Whether it is the first device of a former guest, or inherited the mark of that one. It changes no rights or keys.
+    /// Whether it is the first device of a former guest, or inherited the mark of that one. It
+    /// changes no rights or keys.
     pub is_first: bool,
 }
 
@@ -44,7 +47,8 @@ impl DeviceMark {
         Self { member, device_name, reason, at, is_first: false }
     }
 
-    /// Returns the other member who could be using the device. `None` if the member restored it with their own code.
+    /// Returns the other member who could be using the device. `None` if the member restored it
+    /// with their own code.
     pub fn other_holder(&self) -> Option<MemberId> {
         let (MarkReason::AdmittedBy(holder) | MarkReason::Restored(holder)) = self.reason;
         Some(holder).filter(|it| *it != self.member)
@@ -52,9 +56,11 @@ impl DeviceMark {
 }
 
 impl ControlState {
-    /// Returns the mark for a further device of `member` that the device `inviter` invited; `None` if it needs none.
+    /// Returns the mark for a further device of `member` that the device `inviter` invited; `None`
+    /// if it needs none.
     ///
-    /// The invitation decides and not the admission, because only the inviter knows who was given the ticket.
+    /// The invitation decides and not the admission, because only the inviter knows who was given
+    /// the ticket.
     pub(super) fn mark_for(
         &self,
         member: MemberId,
@@ -79,14 +85,16 @@ impl ControlState {
         Some(DeviceMark { is_first: inherited.is_first, ..mark(inherited.reason) })
     }
 
-    /// Returns the member who holds the keys of a current or former `device`: for a stand-in device, its recorder.
+    /// Returns the member who holds the keys of a current or former `device`: for a stand-in
+    /// device, its recorder.
     pub(super) fn user_of(&self, device: &DeviceId) -> Option<MemberId> {
         let former = || self.former.get(device).map(|it| &it.card);
         let card = self.device_card(device).or_else(former)?;
         self.member_id_of(&card.recorder.unwrap_or(card.device))
     }
 
-    /// Returns whether `device` may approve the marked devices of `member`: it is their own, and has no mark.
+    /// Returns whether `device` may approve the marked devices of `member`: it is their own, and
+    /// has no mark.
     pub fn may_approve_for(&self, device: &DeviceId, member: MemberId) -> bool {
         self.member_id_of(device) == Some(member)
             && self.user_of(device) == Some(member)

@@ -3,9 +3,9 @@
 //! An operation is read after its parents. A revocation also waits for accepted late work (see
 //! [`exemptions`](crate::control::fold::exemptions)).
 //!
-//! If several operations are ready, the one by the most senior member comes first. For the same member, the smallest id
-//! comes first. Seniority is the order of admission, and admissions are operations too. So the order can't be sorted in
-//! advance: it is found one operation at a time.
+//! If several operations are ready, the one by the most senior member comes first. For the same
+//! member, the smallest id comes first. Seniority is the order of admission, and admissions are
+//! operations too. So the order can't be sorted in advance: it is found one operation at a time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +22,8 @@ pub(super) struct WaitingOperations {
 }
 
 impl WaitingOperations {
-    /// Makes each of `entries` wait for its parents. Also returns the operations without parents, which are ready.
+    /// Makes each of `entries` wait for its parents. Also returns the operations without parents,
+    /// which are ready.
     pub(super) fn new(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> (Self, Vec<EnvelopeId>) {
         let mut waiting = Self::default();
         let mut ready = Vec::new();
@@ -51,7 +52,8 @@ impl WaitingOperations {
         order
     }
 
-    /// Makes the operation `id` wait for `other` as if that were one more parent. Does nothing if `id` has no parents.
+    /// Makes the operation `id` wait for `other` as if that were one more parent. Does nothing if
+    /// `id` has no parents.
     fn wait_for(&mut self, id: EnvelopeId, other: EnvelopeId) {
         if let Some(unread) = self.unread_parents.get_mut(&id) {
             *unread = unread.saturating_add(1);
@@ -94,8 +96,8 @@ enum AuthorPlace {
 }
 
 impl<'a> OperationQueue<'a> {
-    /// Queues `entries`. The genesis operation of `workspace` comes first, and a revocation after the accepted work in
-    /// `exemptions`.
+    /// Queues `entries`. The genesis operation of `workspace` comes first, and a revocation after
+    /// the accepted work in `exemptions`.
     pub(super) fn new(
         workspace: WorkspaceId,
         entries: &'a BTreeMap<EnvelopeId, ControlEntry>,
@@ -118,8 +120,8 @@ impl<'a> OperationQueue<'a> {
         self.entries.get(&id)
     }
 
-    /// Makes the operations ready that only waited for `id`. `seniority` returns the seniority of a device's member, or
-    /// `None` if the device wasn't admitted so far.
+    /// Makes the operations ready that only waited for `id`. `seniority` returns the seniority of a
+    /// device's member, or `None` if the device wasn't admitted so far.
     pub(super) fn release_followers(
         &mut self,
         id: EnvelopeId,

@@ -1,14 +1,16 @@
 //! Recovery codes, and recoveries that are in dispute with a replacement of their code.
 //!
-//! With the code and any copy of the workspace, a device can admit itself as an owner's. A former owner may have kept
-//! both, and a copy from before the removal doesn't show that the code was replaced. So a recovery that is concurrent
-//! with a replacement is *suspended*: it has no effect, and neither has anything that its device does.
+//! With the code and any copy of the workspace, a device can admit itself as an owner's. A former
+//! owner may have kept both, and a copy from before the removal doesn't show that the code was
+//! replaced. So a recovery that is concurrent with a replacement is *suspended*: it has no effect,
+//! and neither has anything that its device does.
 //!
-//! Nobody can approve it. If the replacement is a thief's, the owner revokes the stolen device, and members choose a side
-//! (see `disputes`).
+//! Nobody can approve it. If the replacement is a thief's, the owner revokes the stolen device, and
+//! members choose a side (see `disputes`).
 //!
-//! A recovered device outranks all others, and could void the replacement. So the history is first folded with all
-//! disputed recoveries suspended. Those whose code still holds are released one at a time, each followed by another fold.
+//! A recovered device outranks all others, and could void the replacement. So the history is first
+//! folded with all disputed recoveries suspended. Those whose code still holds are released one at
+//! a time, each followed by another fold.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,7 +28,8 @@ pub struct RecoveryCode {
     pub card: DeviceCard,
     /// The owner who made it.
     pub by: MemberId,
-    /// The member to whom it may have been shown: `by`, unless another member could be using that owner's device.
+    /// The member to whom it may have been shown: `by`, unless another member could be using that
+    /// owner's device.
     pub holder: MemberId,
 }
 
@@ -54,7 +57,8 @@ impl ControlState {
         self.recovery_codes.last().map(|it| &it.card)
     }
 
-    /// Returns whether `key` is that of the current recovery code or of a replaced one; `None` if it is neither.
+    /// Returns whether `key` is that of the current recovery code or of a replaced one; `None` if
+    /// it is neither.
     pub fn recovery_code(&self, key: &[u8; 32]) -> Option<RecoveryCodeStatus> {
         let has_key = |it: &DeviceCard| it.device.as_bytes() == key;
         if self.recovery_card().is_some_and(has_key) {
@@ -90,7 +94,8 @@ impl ControlState {
         });
     }
 
-    /// Returns the number of members who continued the history after `recovery` while they knew no other suspended one.
+    /// Returns the number of members who continued the history after `recovery` while they knew no
+    /// other suspended one.
     fn count_witnesses(&self, past: &CausalIndex, recovery: EnvelopeId) -> usize {
         let knows_only_this = |op: EnvelopeId| {
             self.suspended_recoveries.keys().all(|it| past.includes(op, *it) == (*it == recovery))
@@ -105,7 +110,8 @@ fn are_concurrent(past: &CausalIndex, one: EnvelopeId, other: EnvelopeId) -> boo
     !past.includes(one, other) && !past.includes(other, one)
 }
 
-/// Returns the recoveries that are concurrent with a replacement of the code, whether that takes effect or not.
+/// Returns the recoveries that are concurrent with a replacement of the code, whether that takes
+/// effect or not.
 pub(super) fn find_disputed(
     entries: &BTreeMap<EnvelopeId, ControlEntry>,
     past: &CausalIndex,
@@ -123,8 +129,8 @@ pub(super) fn find_disputed(
 
 /// Returns a suspended recovery beside which no replacement took effect.
 ///
-/// Two holders of one code may each recover and then replace it. The recovery that more members received first is
-/// released first; its replacement then keeps the other one suspended.
+/// Two holders of one code may each recover and then replace it. The recovery that more members
+/// received first is released first; its replacement then keeps the other one suspended.
 pub(super) fn next_to_release(control: &ControlState, past: &CausalIndex) -> Option<EnvelopeId> {
     let is_released = |recovery: &EnvelopeId| {
         !control.recovery_codes.iter().any(|it| are_concurrent(past, it.op, *recovery))

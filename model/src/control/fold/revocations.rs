@@ -1,11 +1,12 @@
 //! Revocations, and the rules by which one prevails over another.
 //!
-//! A revocation is the removal of a member, a revoked device or a changed role. It also voids concurrent operations of
-//! its target, so it has to be known before the history is read. The history is therefore read repeatedly: each reading
-//! applies the revocations that had effect in the previous one, until nothing changes.
+//! A revocation is the removal of a member, a revoked device or a changed role. It also voids
+//! concurrent operations of its target, so it has to be known before the history is read. The
+//! history is therefore read repeatedly: each reading applies the revocations that had effect in
+//! the previous one, until nothing changes.
 //!
-//! If two devices revoke each other concurrently, the more senior prevails. Where that would undo the revocation of an
-//! owner, only one of both reaches the fold (see `disputes`).
+//! If two devices revoke each other concurrently, the more senior prevails. Where that would undo
+//! the revocation of an owner, only one of both reaches the fold (see `disputes`).
 
 use std::collections::BTreeMap;
 
@@ -16,7 +17,8 @@ use crate::control::op::{ControlEntry, Role};
 /// Seniority of an author. Ranks are compared field by field, and the least one is the most senior.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct AuthorRank {
-    /// False for a device that presented the recovery code. False sorts first, so such a device outranks all others.
+    /// False for a device that presented the recovery code. False sorts first, so such a device
+    /// outranks all others.
     pub(super) is_ordinary_admission: bool,
     /// The member's position in the order in which members joined.
     pub(super) seniority: usize,
@@ -67,16 +69,17 @@ impl Revocations {
         Self { readings_left, ..Self::default() }
     }
 
-    /// Returns the same revocations with `readings_left` reset, to settle them again once exemptions are known.
+    /// Returns the same revocations with `readings_left` reset, to settle them again once
+    /// exemptions are known.
     pub(super) fn restart(&self, entries: &BTreeMap<EnvelopeId, ControlEntry>) -> Self {
         Self { applied: self.applied.clone(), ..Self::initial(entries) }
     }
 
-    /// Returns the revocations for the next reading, given those that had effect in this one; `None` if they are the
-    /// same.
+    /// Returns the revocations for the next reading, given those that had effect in this one;
+    /// `None` if they are the same.
     ///
-    /// Hostile revocations can switch each other on and off forever. Once `readings_left` is used up, revocations are
-    /// therefore only dropped, never added, so that the loop ends.
+    /// Hostile revocations can switch each other on and off forever. Once `readings_left` is used
+    /// up, revocations are therefore only dropped, never added, so that the loop ends.
     pub(super) fn next_reading(&self, effective: BTreeMap<EnvelopeId, Revocation>) -> Option<Self> {
         if effective == self.applied {
             return None;

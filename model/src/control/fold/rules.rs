@@ -1,10 +1,12 @@
 //! Preconditions and effects of each operation.
 //!
-//! All devices apply the operations in the same order (see `order`). A rule may only use the state that the operations
-//! before it produced, the ancestors of its own operation, and the findings of earlier readings in `FoldContext`.
+//! All devices apply the operations in the same order (see `order`). A rule may only use the state
+//! that the operations before it produced, the ancestors of its own operation, and the findings of
+//! earlier readings in `FoldContext`.
 //!
-//! An operation *follows from* another one if its author had seen that one. A revocation also voids operations of its
-//! target that are concurrent with it (see `revocations`), unless an owner accepts them (see `exemptions`).
+//! An operation *follows from* another one if its author had seen that one. A revocation also voids
+//! operations of its target that are concurrent with it (see `revocations`), unless an owner
+//! accepts them (see `exemptions`).
 
 mod corrections;
 mod endings;
@@ -31,7 +33,8 @@ use super::{
 };
 use crate::control::op::{AuthoredOperation, ControlEntry, ControlOp, Role};
 
-/// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in `assets/locales`.
+/// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in
+/// `assets/locales`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RejectReason {
     /// A second [`ControlOp::Genesis`].
@@ -122,8 +125,8 @@ pub enum RejectReason {
 }
 
 impl RejectReason {
-    /// Returns whether the operation merely lost a race, for example because another member had already closed the
-    /// review.
+    /// Returns whether the operation merely lost a race, for example because another member had
+    /// already closed the review.
     ///
     /// The history shows such an operation as rejected, but users get no warning.
     pub(crate) fn is_harmless(self) -> bool {
@@ -252,8 +255,8 @@ impl PendingOperation<'_> {
 
     /// Returns the author with the role that counts for this operation.
     ///
-    /// Fails if the member or device was removed, before this operation or concurrently. After a concurrent change of
-    /// role, the lower of both roles counts.
+    /// Fails if the member or device was removed, before this operation or concurrently. After a
+    /// concurrent change of role, the lower of both roles counts.
     fn author(&self) -> Result<OperationAuthor, RejectReason> {
         self.check_follows_genesis()?;
         let device = self.entry.author;
@@ -300,8 +303,8 @@ impl PendingOperation<'_> {
         Ok(OperationAuthor { member: member.id, role })
     }
 
-    /// Returns whether a stand-in device of `guest` may write this operation. Another member holds its keys, so it only
-    /// answers and leaves, whichever role the guest gets later.
+    /// Returns whether a stand-in device of `guest` may write this operation. Another member holds
+    /// its keys, so it only answers and leaves, whichever role the guest gets later.
     fn suits_stand_in(&self, guest: MemberId) -> bool {
         let op = &self.entry.body.op;
         if let ControlOp::Revoke { cutoff } = op {
@@ -317,7 +320,8 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Refuses an operation that doesn't descend from the genesis operation, whose id is that of the workspace.
+    /// Refuses an operation that doesn't descend from the genesis operation, whose id is that of
+    /// the workspace.
     fn check_follows_genesis(&self) -> Result<(), RejectReason> {
         let genesis = EnvelopeId::from_bytes(*self.context.workspace.as_bytes());
         if self.follows_from(self.id, genesis) { Ok(()) } else { Err(RejectReason::OtherWorkspace) }
@@ -332,15 +336,16 @@ impl PendingOperation<'_> {
         !self.follows_from(self.id, other) && !self.follows_from(other, self.id)
     }
 
-    /// Returns whether this operation counts as written before the revocation `id`: the revoking member had seen it, or an
-    /// owner accepted it.
+    /// Returns whether this operation counts as written before the revocation `id`: the revoking
+    /// member had seen it, or an owner accepted it.
     fn counts_as_before(&self, id: EnvelopeId) -> bool {
         self.follows_from(id, self.id)
             || (self.context.exemptions.is_accepted(self.id, id) && self.is_work())
     }
 
-    /// Returns whether this is an invitation or admission that a promotion to owner has seen, but not the revocation `id`. A
-    /// facilitator could otherwise unmake an owner whom they once admitted, by backdating a revocation of their own rights.
+    /// Returns whether this is an invitation or admission that a promotion to owner has seen, but
+    /// not the revocation `id`. A facilitator could otherwise unmake an owner whom they once
+    /// admitted, by backdating a revocation of their own rights.
     fn precedes_new_owner(&self, id: EnvelopeId) -> bool {
         matches!(self.entry.body.op, ControlOp::Invite { .. } | ControlOp::Admit { .. })
             && self.context.revocations.iter().any(|(promotion, it)| {
@@ -350,8 +355,8 @@ impl PendingOperation<'_> {
             })
     }
 
-    /// Returns whether this operation takes rights from the member with `rank`. Seniority is unique, so it identifies
-    /// the member.
+    /// Returns whether this operation takes rights from the member with `rank`. Seniority is
+    /// unique, so it identifies the member.
     fn takes_rights_from(&self, rank: AuthorRank) -> bool {
         let op = &self.entry.body.op;
         let target =
@@ -375,8 +380,9 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Returns whether this operation prevails over the revocation `id`. That is the case if this operation is a
-    /// concurrent revocation of the author of `id`, and its own author is more senior.
+    /// Returns whether this operation prevails over the revocation `id`. That is the case if this
+    /// operation is a concurrent revocation of the author of `id`, and its own author is more
+    /// senior.
     fn withstands_revocation(&self, id: EnvelopeId, revocation: &Revocation) -> bool {
         let is_mutual = if let ControlOp::Revoke { cutoff } = &self.entry.body.op {
             self.control
@@ -392,7 +398,8 @@ impl PendingOperation<'_> {
             && self.author_rank().is_some_and(|own| (own, self.id) < (revocation.rank, id))
     }
 
-    /// Returns the author's seniority for this operation, which decides between concurrent removals.
+    /// Returns the author's seniority for this operation, which decides between concurrent
+    /// removals.
     fn author_rank(&self) -> Option<AuthorRank> {
         let admission = self.control.admissions.get(&self.entry.author)?;
         let seniority = self.control.seniority(&self.entry.author)?;
@@ -402,8 +409,9 @@ impl PendingOperation<'_> {
 
     /// Returns whether `removal`, which removes the member of `device`, also removes the device.
     ///
-    /// The device stays in two cases: the member was invited back and the device admitted after the removal, or the
-    /// device presented the recovery code and the author of the removal didn't know that.
+    /// The device stays in two cases: the member was invited back and the device admitted after the
+    /// removal, or the device presented the recovery code and the author of the removal didn't know
+    /// that.
     fn is_removed_with(&self, device: DeviceId, removal: EnvelopeId) -> bool {
         self.control.admissions.get(&device).is_none_or(|it| {
             let is_recovered = it.recovery_op.is_some_and(|op| !self.follows_from(removal, op));
@@ -411,7 +419,8 @@ impl PendingOperation<'_> {
         })
     }
 
-    /// Returns the author, time and id of this operation, as the objects that it changes store them.
+    /// Returns the author, time and id of this operation, as the objects that it changes store
+    /// them.
     fn authored_by(&self, by: MemberId) -> AuthoredOperation {
         AuthoredOperation { op: self.id, at: self.timestamp(), by }
     }
@@ -427,7 +436,8 @@ pub(super) fn single_line(text: &str) -> String {
     if line.is_empty() { "(no name)".to_owned() } else { line }
 }
 
-/// Returns `text` as one line, without invisible characters and those that change the direction of writing.
+/// Returns `text` as one line, without invisible characters and those that change the direction of
+/// writing.
 pub(super) fn single_line_or_empty(text: &str) -> String {
     let is_plain = |it: &char| {
         let is_invisible = matches!(it, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}');

@@ -1,5 +1,5 @@
-//! State of a workspace that the fold computes from the control history: members, devices, keys, invitations and
-//! reviews.
+//! State of a workspace that the fold computes from the control history: members, devices, keys,
+//! invitations and reviews.
 //!
 //! *The order of the history* is the order in which all devices read the operations (see `order`).
 
@@ -84,7 +84,8 @@ pub struct ControlState {
     pub named_keys: Vec<super::NamedKeys>,
     /// Changes of rights, and whether each has effect (see `keys`).
     pub rights_changes: BTreeMap<EnvelopeId, bool>,
-    /// The two switches for sync, each as it was set last in the order of the history; `None` if it never was.
+    /// The two switches for sync, each as it was set last in the order of the history; `None` if it
+    /// never was.
     pub direct_route: Option<DirectRoute>,
     pub folder_switch: Option<FolderSwitch>,
     /// Every operation read, in the order of the history.
@@ -93,7 +94,8 @@ pub struct ControlState {
     pub heads: BTreeSet<EnvelopeId>,
     /// Number of operations that can't be read yet, because an ancestor is missing.
     pub waiting_count: usize,
-    /// Invitations that only admitted a guest, whose answers the inviter records. They have no ticket.
+    /// Invitations that only admitted a guest, whose answers the inviter records. They have no
+    /// ticket.
     pub guest_invites: BTreeSet<InviteId>,
     /// For each invitation: the operation and the device that created it.
     pub(super) invited_by: BTreeMap<InviteId, (EnvelopeId, DeviceId)>,
@@ -101,7 +103,8 @@ pub struct ControlState {
     pub(super) invite_order: Vec<InviteId>,
     /// The first operation that revoked each invitation.
     pub(super) revoked_by: BTreeMap<InviteId, EnvelopeId>,
-    /// Those of them that a member took back. The others were revoked by a removal or a change of role.
+    /// Those of them that a member took back. The others were revoked by a removal or a change of
+    /// role.
     pub(super) withdrawn_invites: BTreeSet<InviteId>,
     pub(super) lasting_invites: BTreeMap<InviteId, LastingInvite>,
     pub(super) admissions: BTreeMap<DeviceId, DeviceAdmission>,
@@ -135,10 +138,11 @@ pub struct FormerDevice {
     pub member: MemberId,
     /// Public data of the device.
     pub card: DeviceCard,
-    /// One list for each operation that removed the device: the last envelopes that its author had received from the
-    /// device.
+    /// One list for each operation that removed the device: the last envelopes that its author had
+    /// received from the device.
     ///
-    /// An envelope counts if it is at or before the cutoff in every list, or if an owner accepted it.
+    /// An envelope counts if it is at or before the cutoff in every list, or if an owner accepted
+    /// it.
     pub cutoffs: Vec<Vec<EnvelopeId>>,
     /// The first operation that removed or revoked it.
     pub removal_op: EnvelopeId,
@@ -187,17 +191,19 @@ pub struct FoldedReview {
     pub opened: Timestamp,
     /// Set if the review was entered afterwards.
     pub date: Option<ReviewDate>,
-    /// Position among all reviews. One with a `date` stands before those of later days; any other is the last when it is
-    /// opened.
+    /// Position among all reviews. One with a `date` stands before those of later days; any other
+    /// is the last when it is opened.
     pub ordinal: usize,
-    /// Day that the finish lists, or else that of the reveal, or of the opening. A `date` takes precedence.
+    /// Day that the finish lists, or else that of the reveal, or of the opening. A `date` takes
+    /// precedence.
     ///
-    /// The age of evidence is judged on this day. Without a reveal, the snapshot uses the day of the last answer if
-    /// that is later.
+    /// The age of evidence is judged on this day. Without a reveal, the snapshot uses the day of
+    /// the last answer if that is later.
     pub as_of: Date,
     /// Assigned dimensions or questions, by member.
     pub assignments: BTreeMap<MemberId, BTreeSet<NodeId>>,
-    /// Assignments of members who were removed. They get them back if they return while the review is open.
+    /// Assignments of members who were removed. They get them back if they return while the review
+    /// is open.
     pub(super) assigned_before_removal: BTreeMap<MemberId, BTreeSet<NodeId>>,
     /// Lanes of members who made a key or are named by a reveal.
     pub lanes: BTreeMap<MemberId, Arc<FoldedLane>>,
@@ -212,24 +218,27 @@ pub struct FoldedReview {
     pub asked_to_sign: BTreeMap<MemberId, AuthoredOperation>,
     /// Accepted late submissions and excluded answers, in the order of the history.
     pub amendments: Vec<Amendment>,
-    /// Set while the review is removed. It is kept, because later reviews may inherit settings made in this
-    /// one.
+    /// Set while the review is removed. It is kept, because later reviews may inherit settings made
+    /// in this one.
     pub removed: Option<AuthoredOperation>,
 }
 
-/// State of a lane according to the control history: its keys, its submissions, and the edits that count.
+/// State of a lane according to the control history: its keys, its submissions, and the edits that
+/// count.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct FoldedLane {
-    /// Keys announced by the member, in the order of the history. Their answers may be encrypted with any of them.
+    /// Keys announced by the member, in the order of the history. Their answers may be encrypted
+    /// with any of them.
     pub keys: Vec<KeyId>,
-    /// Keys that were published to all members. They aren't checked; one that matches no id in `keys` decrypts nothing.
+    /// Keys that were published to all members. They aren't checked; one that matches no id in
+    /// `keys` decrypts nothing.
     pub published_keys: BTreeSet<[u8; 32]>,
     /// Submissions, in the order of the history.
     pub submissions: Vec<LaneSubmission>,
     /// Submissions that no later one replaces. They count together.
     pub(super) latest: Vec<LaneSubmission>,
-    /// The heads that count since the end of collecting, sorted; `None` before it, or if the lane takes no part in
-    /// the review.
+    /// The heads that count since the end of collecting, sorted; `None` before it, or if the lane
+    /// takes no part in the review.
     pub pinned: Option<Vec<EditId>>,
     /// Mismatch between the edits that were submitted and those that the reveal names.
     pub alarm: Option<ReviewAlarm>,
@@ -247,21 +256,22 @@ pub struct LaneSubmission {
     pub heads: Vec<EditId>,
     /// The length that a reply claims, if a facilitator delivered this submission for the device.
     pub reply_length: Option<u32>,
-    /// Set if the device couldn't decrypt, or hadn't received, answers that the member's other devices had submitted.
-    /// This submission then adds to theirs instead of replacing them.
+    /// Set if the device couldn't decrypt, or hadn't received, answers that the member's other
+    /// devices had submitted. This submission then adds to theirs instead of replacing them.
     pub(super) keeps_earlier: bool,
 }
 
 impl LaneSubmission {
-    /// Returns whether this submission replaces `earlier`. Its author must have seen `earlier`. With `keeps_earlier`,
-    /// both must also come from the same device.
+    /// Returns whether this submission replaces `earlier`. Its author must have seen `earlier`.
+    /// With `keeps_earlier`, both must also come from the same device.
     pub(super) fn replaces(&self, earlier: &Self, past: &CausalIndex) -> bool {
         past.includes(self.op, earlier.op) && (!self.keeps_earlier || self.device == earlier.device)
     }
 }
 
 impl ControlState {
-    /// Maximum number of parents of a new operation: far more than honest histories need, and fits into an envelope.
+    /// Maximum number of parents of a new operation: far more than honest histories need, and fits
+    /// into an envelope.
     pub const MAX_PARENTS: usize = 256;
 
     /// Returns whether operations have no effect because their authors or devices were removed.
@@ -291,7 +301,8 @@ impl ControlState {
         self.current_member_of(device)?.devices.iter().find(|it| it.device == *device)
     }
 
-    /// Returns the *recorder* of a guest's stand-in device: the member who holds its keys. `None` for other devices.
+    /// Returns the *recorder* of a guest's stand-in device: the member who holds its keys. `None`
+    /// for other devices.
     pub fn recorder_of(&self, device: &DeviceId) -> Option<MemberId> {
         self.member_id_of(&self.device_card(device)?.recorder?)
     }
@@ -301,7 +312,8 @@ impl ControlState {
         self.current_member_of(device).map(|it| it.role)
     }
 
-    /// Returns the devices that get the keys of `role`, and the recovery code. Stand-in devices get no keys.
+    /// Returns the devices that get the keys of `role`, and the recovery code. Stand-in devices get
+    /// no keys.
     pub fn key_holders(&self, role: Role) -> impl Iterator<Item = &DeviceCard> {
         let members = self.members.values().filter(move |it| it.role >= role);
         members.flat_map(Member::own_devices).chain(self.recovery_card())
@@ -312,10 +324,11 @@ impl ControlState {
         self.members.values().flat_map(|member| member.devices.iter().map(move |it| (member, it)))
     }
 
-    /// Returns the parents for the next operation: the current heads, at most [`Self::MAX_PARENTS`].
+    /// Returns the parents for the next operation: the current heads, at most
+    /// [`Self::MAX_PARENTS`].
     ///
-    /// The limit keeps an attacker from bloating operations by writing many heads. Heads that took effect are
-    /// preferred, then the latest. Later operations pick up the rest.
+    /// The limit keeps an attacker from bloating operations by writing many heads. Heads that took
+    /// effect are preferred, then the latest. Later operations pick up the rest.
     pub fn next_parents(&self) -> Vec<EnvelopeId> {
         let heads = || self.log.iter().rev().filter(|it| self.heads.contains(&it.op));
         let effective = heads().filter(|it| it.reject_reason.is_none());
@@ -338,8 +351,8 @@ impl ControlState {
         self.reviews.get(&id).map(AsRef::as_ref).filter(|it| it.removed.is_none())
     }
 
-    /// Returns whether the codes of the requests for review `id` are valid. They end with its removal, unless it was the
-    /// duplicate of a review that stays.
+    /// Returns whether the codes of the requests for review `id` are valid. They end with its
+    /// removal, unless it was the duplicate of a review that stays.
     pub fn takes_replies(&self, id: ReviewId) -> bool {
         let Some(review) = self.reviews.get(&id) else { return false };
         let Some(removal) = &review.removed else { return true };
@@ -354,20 +367,21 @@ impl ControlState {
         })
     }
 
-    /// Returns the keys that the lane of `member` in `review` may be sealed with; none before one was announced.
+    /// Returns the keys that the lane of `member` in `review` may be sealed with; none before one
+    /// was announced.
     pub fn lane_keys(&self, review: ReviewId, member: MemberId) -> &[KeyId] {
         let lane = self.reviews.get(&review).and_then(|it| it.lanes.get(&member));
         lane.map(|it| it.keys.as_slice()).unwrap_or_default()
     }
 
-    /// Returns whether an operation, even a rejected one, introduced `key` as a control key. All members receive such
-    /// keys.
+    /// Returns whether an operation, even a rejected one, introduced `key` as a control key. All
+    /// members receive such keys.
     pub fn names_key(&self, key: &KeyId) -> bool {
         self.key_naming_ops.contains_key(key)
     }
 
-    /// Returns whether all members will be able to decrypt `entry`: its key was introduced by the operation itself or
-    /// by one of its ancestors.
+    /// Returns whether all members will be able to decrypt `entry`: its key was introduced by the
+    /// operation itself or by one of its ancestors.
     pub(super) fn is_readable_by_all(&self, past: &CausalIndex, entry: &ControlEntry) -> bool {
         let Some(sealing_key) = &entry.sealing_key else { return true };
         let naming_ops = || self.key_naming_ops.get(sealing_key).into_iter().flatten();
@@ -416,7 +430,8 @@ impl FoldedReview {
         self.amendments.iter().any(|it| it.excludes(member))
     }
 
-    /// Returns the members with a submission that came too late for the reveal and can still be accepted.
+    /// Returns the members with a submission that came too late for the reveal and can still be
+    /// accepted.
     pub fn late_submissions(&self) -> BTreeSet<MemberId> {
         if self.state != ReviewState::Revealed {
             return BTreeSet::new();
@@ -481,7 +496,8 @@ impl FoldedLane {
     }
 }
 
-/// Returns the time of the last of `submissions`, and the heads of all, sorted; `None` if there are none.
+/// Returns the time of the last of `submissions`, and the heads of all, sorted; `None` if there are
+/// none.
 fn unite_submissions<'a>(
     submissions: impl IntoIterator<Item = &'a LaneSubmission>,
 ) -> Option<(Timestamp, Vec<EditId>)> {

@@ -38,24 +38,29 @@ const DAY: u64 = 86_400_000;
 /// A control history, written as a script with one operation a line:
 /// `LABEL AUTHOR [<PARENT,PARENT] [@DAY] VERB ARGUMENTS`.
 ///
-/// `v fay <s1,s2 @120 reveals r ben=a+b` is the operation `v`. Fay wrote it on day 120, and had seen `s1`, `s2` and all that
-/// they follow. Without parents an author has seen every line above.
+/// `v fay <s1,s2 @120 reveals r ben=a+b` is the operation `v`. Fay wrote it on day 120, and had
+/// seen `s1`, `s2` and all that they follow. Without parents an author has seen every line above.
 ///
-/// Labels and names stand for ids, which are hashes of them: `ben` is a device, and the member who first came with it. `a+b`
-/// is a list, and `-` an empty one. Invitations, keys and edits get any name where they are first used.
+/// Labels and names stand for ids, which are hashes of them: `ben` is a device, and the member who
+/// first came with it. `a+b` is a list, and `-` an empty one. Invitations, keys and edits get any
+/// name where they are first used.
 ///
 /// Workspace and members:
 /// - `founds NAME`, `makes MEMBER ROLE`, `removes MEMBER`, `revokes DEVICE [LAST_OPERATION…]`
 /// - `invites INVITATION ROLE [for MEMBER] [to QUESTIONS] [until DAY] [named NAME]`
-/// - `uninvites INVITATION`, `asks-for DEVICE INVITATION`, `admits DEVICE INVITATION`, `refuses DEVICE`
-/// - `recovers DEVICE [with CODE] [as MEMBER]`, by default as Ana; `replaces-code CODE`, `rekeys KEY`
+/// - `uninvites INVITATION`, `asks-for DEVICE INVITATION`, `admits DEVICE INVITATION`,
+///   `refuses DEVICE`
+/// - `recovers DEVICE [with CODE] [as MEMBER]`, by default as Ana; `replaces-code CODE`,
+///   `rekeys KEY`
 /// - `approves DEVICE` removes a mark
 /// - `keeps DEVICE OPERATION…` accepts late work
 ///
 /// Assessments and reviews, each called by the label of the operation that began it:
-/// - `begins TITLE`, `opens ASSESSMENT open|blind [MEMBER=QUESTIONS…]`, `assigns REVIEW MEMBER ADDED [REMOVED]`
+/// - `begins TITLE`, `opens ASSESSMENT open|blind [MEMBER=QUESTIONS…]`,
+///   `assigns REVIEW MEMBER ADDED [REMOVED]`
 /// - `keys REVIEW MEMBER KEY [openly]` announces the member's lane key, or publishes it
-/// - `submits REVIEW EDITS`, or `adds REVIEW EDITS` if the device can't read what the member submitted before
+/// - `submits REVIEW EDITS`, or `adds REVIEW EDITS` if the device can't read what the member
+///   submitted before
 /// - `reveals REVIEW MEMBER=EDITS…`, `closes REVIEW [unsigned]` finishes it as the author knows it
 /// - `excludes REVIEW MEMBER` takes answers out
 /// - `approvers REVIEW ADDED [REMOVED]`, `signs REVIEW [NOTE]`, `corrects REVIEW [REASON]`
@@ -374,7 +379,8 @@ pub(crate) fn workspace() -> WorkspaceId {
     WorkspaceId::from_bytes(bytes("g"))
 }
 
-/// Returns whether the proof in `claim` is valid: it is `ok`, or names the key that it was made with.
+/// Returns whether the proof in `claim` is valid: it is `ok`, or names the key that it was made
+/// with.
 pub(crate) fn is_proof_valid(claim: &JoinClaim<'_>) -> bool {
     claim.proof == b"ok" || claim.proof == claim.invite.as_bytes()
 }

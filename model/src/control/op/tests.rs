@@ -1,4 +1,5 @@
-//! Tests of operations as bytes: they stay the same, because they are signed, and damaged ones are refused.
+//! Tests of operations as bytes: they stay the same, because they are signed, and damaged ones are
+//! refused.
 
 use std::fmt::Write as _;
 

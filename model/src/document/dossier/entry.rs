@@ -19,7 +19,8 @@ use crate::content::action::{ActionEntry, ActionField, ActionState, FollowUpKey}
 #[serde(rename_all = "kebab-case")]
 pub(super) enum DossierKey {
     Agreed(ReviewId, NodeId),
-    /// A setting, with the review in which it was made; `None` if it was made before the first review.
+    /// A setting, with the review in which it was made; `None` if it was made before the first
+    /// review.
     Setting(Option<ReviewId>, SettingKey),
     /// A field of an action, by name. A later version may have more fields.
     Action(ActionId, String),
@@ -35,16 +36,19 @@ pub(super) enum DossierKey {
     Field(ReviewId, JudgementKey, String),
 }
 
-/// Id of an entry of requests, derived from the edit that writes it, so that no later edit can overwrite the entry.
+/// Id of an entry of requests, derived from the edit that writes it, so that no later edit can
+/// overwrite the entry.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct RequestsId {
     /// The `start` of the edit: a logical clock, higher than that of all its ancestors.
     pub(super) start: u32,
-    /// Tells apart several entries of one edit: the index in the list passed to `Dossier::prepare_edit`.
+    /// Tells apart several entries of one edit: the index in the list passed to
+    /// `Dossier::prepare_edit`.
     pub(super) number: u32,
 }
 
-/// Status of an action as reported by a member who isn't a facilitator. It counts if the action was assigned to them.
+/// Status of an action as reported by a member who isn't a facilitator. It counts if the action was
+/// assigned to them.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum StatusReport {
@@ -77,7 +81,8 @@ impl DossierKey {
     pub(super) fn parse(key: &str) -> Option<Self> {
         work::count(|it| &it.dossier_keys_parsed);
         let parsed: Self = from_json(key)?;
-        // Only the canonical spelling is accepted, so that two different texts never stand for the same key.
+        // Only the canonical spelling is accepted, so that two different texts never stand for the
+        // same key.
         (parsed.to_text() == key).then_some(parsed)
     }
 
@@ -113,7 +118,8 @@ pub(super) fn read_setting(key: &SettingKey, text: &str) -> Option<Setting> {
     from_json(text).filter(|it: &Setting| it.key() == *key)
 }
 
-/// Reads the content of the field of an action called `field`; `None` where this version can't read it.
+/// Reads the content of the field of an action called `field`; `None` where this version can't read
+/// it.
 pub(super) fn read_action_entry(field: &str, text: &str) -> Option<ActionEntry> {
     let entry = from_json(text).or_else(|| read_status_report(text).map(ActionEntry::Status));
     entry.filter(|it| it.field().name() == field)

@@ -1,10 +1,12 @@
-//! Reads the summary and the findings of format 3, which stored them with their review, field by field.
+//! Reads the summary and the findings of format 3, which stored them with their review, field by
+//! field.
 //!
-//! The key of such a *part* holds either a whole setting (such as a removal) or a [`FieldBase`]. Each
-//! field that was changed has a key of its own, which overrides the base. So two people who begin with the same
-//! suggested or carried finding write equal bases, and different fields.
+//! The key of such a *part* holds either a whole setting (such as a removal) or a [`FieldBase`].
+//! Each field that was changed has a key of its own, which overrides the base. So two people who
+//! begin with the same suggested or carried finding write equal bases, and different fields.
 //!
-//! Every edit of a text also writes its field. The next edit of that field therefore has all of them as ancestors.
+//! Every edit of a text also writes its field. The next edit of that field therefore has all of
+//! them as ancestors.
 
 use muster_base::{
     encoding::to_json,
@@ -37,7 +39,8 @@ type Fields = Map<String, Value>;
 #[derive(Serialize, Deserialize)]
 struct FieldBase {
     base: Fields,
-    /// Whether it only kept a finding's place while another one changed. It then yields to concurrent values.
+    /// Whether it only kept a finding's place while another one changed. It then yields to
+    /// concurrent values.
     incidental: bool,
 }
 
@@ -74,7 +77,8 @@ struct Part<'a> {
 }
 
 impl Dossier<'_> {
-    /// Returns the settings that were made in `review` as of `heads`, with whole settings in place of the bases.
+    /// Returns the settings that were made in `review` as of `heads`, with whole settings in place
+    /// of the bases.
     pub(super) fn assembled_settings(
         self,
         review: ReviewId,
@@ -112,7 +116,8 @@ impl Part<'_> {
         to_json(&Setting::Judgement { key: self.key.clone(), value })
     }
 
-    /// Returns the distinct values of a field that fit into `base`. The first one counts; texts precede others.
+    /// Returns the distinct values of a field that fit into `base`. The first one counts; texts
+    /// precede others.
     fn field_values(&self, base: &Fields, name: &str) -> Vec<AuthoredValue<FieldValue>> {
         let mut seen = Vec::new();
         let mut values = Vec::new();
@@ -141,7 +146,8 @@ impl Part<'_> {
         values
     }
 
-    /// Reads the `stored` values of the part's own key. The first version counts, and differing ones are conflicts.
+    /// Reads the `stored` values of the part's own key. The first version counts, and differing
+    /// ones are conflicts.
     fn versions(&self, stored: &[AuthoredValue<String>]) -> Vec<AuthoredValue<PartVersion>> {
         let mut versions: Vec<_> = stored
             .iter()
@@ -200,7 +206,8 @@ impl Part<'_> {
     }
 }
 
-/// Returns `part` with `base` and the `changed` fields; `None` if a field is missing or has the wrong type.
+/// Returns `part` with `base` and the `changed` fields; `None` if a field is missing or has the
+/// wrong type.
 fn assemble(part: &JudgementKey, base: &Fields, changed: Fields) -> Option<JudgementValue> {
     let mut fields = base.clone();
     fields.extend(changed);
@@ -217,7 +224,8 @@ pub(super) fn is_known_base(part: &JudgementKey, text: &str) -> bool {
     matches!(part, JudgementKey::Summary | JudgementKey::Finding(_)) && is_fully_read(text, read)
 }
 
-/// Returns whether this version knows the field `name` of `part`, and reads its value `text` completely.
+/// Returns whether this version knows the field `name` of `part`, and reads its value `text`
+/// completely.
 pub(super) fn is_known_field(part: &JudgementKey, name: &str, text: &str) -> bool {
     let read = from_json(text).and_then(|stored| match stored {
         StoredField::Text(_) => TEXT_FIELDS.contains(&name).then_some(stored),

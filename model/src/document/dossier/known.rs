@@ -17,9 +17,11 @@ use crate::{
 };
 
 impl Dossier<'_> {
-    /// Returns whether this version reads `key` and all of its `text`, as far as a result may depend on them.
+    /// Returns whether this version reads `key` and all of its `text`, as far as a result may
+    /// depend on them.
     ///
-    /// None depends on actions or findings, and a stored result that can't be read is calculated again.
+    /// None depends on actions or findings, and a stored result that can't be read is calculated
+    /// again.
     pub(in crate::document) fn is_known_entry(key: &str, text: &str) -> bool {
         match DossierKey::parse(key) {
             Some(DossierKey::Agreed(..)) => {

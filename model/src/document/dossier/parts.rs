@@ -1,4 +1,5 @@
-//! Parts of a dossier that are read separately, so that the cost of a review doesn't grow with the others.
+//! Parts of a dossier that are read separately, so that the cost of a review doesn't grow with the
+//! others.
 //!
 //! Keys are sorted, and begin with their kind and review. A part is therefore a few ranges of keys.
 
@@ -11,7 +12,8 @@ use muster_scoring::answer::{judgement::JudgementKey, setting::SettingKey};
 use super::{Dossier, DossierEntries, entry::DossierKey};
 use crate::{content::action::FollowUpKey, document::DocumentEdit};
 
-/// Beginnings of the settings that every review adds and no other inherits. Those of other reviews aren't even parsed.
+/// Beginnings of the settings that every review adds and no other inherits. Those of other reviews
+/// aren't even parsed.
 const NOT_INHERITED: [&str; 4] = [
     r#"{"judgement":"summary""#,
     r#"{"judgement":{"carried":"#,
@@ -61,12 +63,14 @@ impl DossierPart {
 }
 
 impl Dossier<'_> {
-    /// Returns the current entries of one `kind`, which is the stored name of a variant of [`DossierKey`].
+    /// Returns the current entries of one `kind`, which is the stored name of a variant of
+    /// [`DossierKey`].
     pub(super) fn entries(self, kind: &str) -> DossierEntries {
         self.read_range(&format!(r#"{{"{kind}":"#), None, |_| true)
     }
 
-    /// Returns the entries of one `kind` in `review`, as of `heads` or now. Heads that haven't arrived are ignored.
+    /// Returns the entries of one `kind` in `review`, as of `heads` or now. Heads that haven't
+    /// arrived are ignored.
     pub(super) fn review_entries(
         self,
         kind: &str,
@@ -76,7 +80,8 @@ impl Dossier<'_> {
         self.read_range(&format!(r#"{{"{kind}":[{},"#, to_json(&review)), heads, |_| true)
     }
 
-    /// Returns the settings that were made in `review`, followed by the fields of its summary and findings.
+    /// Returns the settings that were made in `review`, followed by the fields of its summary and
+    /// findings.
     pub(super) fn settings_and_fields(
         self,
         review: ReviewId,
@@ -88,7 +93,8 @@ impl Dossier<'_> {
             .collect()
     }
 
-    /// Returns the settings that `review` can inherit. For `None` they include those from before the first review.
+    /// Returns the settings that `review` can inherit. For `None` they include those from before
+    /// the first review.
     pub(super) fn inherited_entries(
         self,
         review: Option<ReviewId>,

@@ -1,8 +1,8 @@
 //! Actions in a dossier: the content of their fields, and everything that was ever written there.
 //!
-//! Facilitators write any field. Other members can only write a *status report*, which counts if the action was ever
-//! assigned to them. That can't be checked when an edit arrives, so unauthorised reports are dropped here, when the
-//! plan is read.
+//! Facilitators write any field. Other members can only write a *status report*, which counts if
+//! the action was ever assigned to them. That can't be checked when an edit arrives, so
+//! unauthorised reports are dropped here, when the plan is read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +21,8 @@ use crate::{
     document::{AuthoredValue, PastValue},
 };
 
-/// The field that every edit of an action sets, and its deletion clears. So an edit survives a concurrent deletion.
+/// The field that every edit of an action sets, and its deletion clears. So an edit survives a
+/// concurrent deletion.
 const PRESENCE: &str = "present";
 
 /// Everything in a dossier about the fields of one action.
@@ -34,7 +35,8 @@ struct ActionFields {
 }
 
 impl ActionFields {
-    /// Adds the field called `name`, with its current values and everything that was ever written there.
+    /// Adds the field called `name`, with its current values and everything that was ever written
+    /// there.
     fn add_field(
         &mut self,
         name: &str,
@@ -75,7 +77,8 @@ impl ActionFields {
 }
 
 impl Dossier<'_> {
-    /// Returns the plan, without unauthorised status reports. `member_id_of` returns the member to whom a device belongs.
+    /// Returns the plan, without unauthorised status reports. `member_id_of` returns the member to
+    /// whom a device belongs.
     pub fn plan(self, member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>) -> ActionPlan {
         let mut plan = ActionPlan { checks: self.checks(None), ..ActionPlan::default() };
         for (key, values) in self.entries("follow-up") {
@@ -136,7 +139,8 @@ impl Dossier<'_> {
         assigned.is_some() && assignees.any(|it| it == assigned)
     }
 
-    /// Returns the id of every action for which a field was ever written, including removed actions.
+    /// Returns the id of every action for which a field was ever written, including removed
+    /// actions.
     pub fn actions(self) -> BTreeSet<ActionId> {
         let mut actions = BTreeSet::new();
         for (key, _) in self.entries("action") {
@@ -166,7 +170,8 @@ pub(super) fn presence_entries(edits: &[DossierEdit]) -> BTreeMap<String, String
         .collect()
 }
 
-/// Reads the concurrent `values` of a follow-up. Equal ones count once, and a deletion yields to any other.
+/// Reads the concurrent `values` of a follow-up. Equal ones count once, and a deletion yields to
+/// any other.
 fn distinct_follow_ups(
     values: &[AuthoredValue<String>],
     member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
@@ -189,11 +194,11 @@ fn distinct_follow_ups(
     distinct
 }
 
-/// Removes the values that `is_dropped` selects from the history of an entry, as if they had never been written.
-/// Returns the values that are current then.
+/// Removes the values that `is_dropped` selects from the history of an entry, as if they had never
+/// been written. Returns the values that are current then.
 ///
-/// Example: `a`, `b` and `c` were written one after the other. If `b` is dropped, the history says that `c` replaced
-/// `a`. If `c` is dropped, `b` is current again.
+/// Example: `a`, `b` and `c` were written one after the other. If `b` is dropped, the history says
+/// that `c` replaced `a`. If `c` is dropped, `b` is current again.
 fn drop_values(
     history: &mut Vec<PastValue<String>>,
     is_dropped: impl Fn(&AuthoredValue<String>) -> bool,

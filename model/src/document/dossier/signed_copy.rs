@@ -15,11 +15,13 @@ use crate::content::{
     signed_copy::{CopyHeader, CopyPart},
 };
 
-/// Length of a part as JSON, in bytes, from which the next part begins. It is half of what an edit holds.
+/// Length of a part as JSON, in bytes, from which the next part begins. It is half of what an edit
+/// holds.
 const PART_BYTES: usize = 128 * 1024;
 
 impl DossierEdit {
-    /// Returns the entries that store the last `ratings` of `review`. Each needs an edit of its own.
+    /// Returns the entries that store the last `ratings` of `review`. Each needs an edit of its
+    /// own.
     pub fn for_last_ratings(review: ReviewId, ratings: LastRatings) -> Vec<Self> {
         let mut edits = Vec::new();
         let mut ratings = ratings.into_iter().peekable();
@@ -63,7 +65,8 @@ impl DossierEdit {
 }
 
 impl Dossier<'_> {
-    /// Returns the last ratings of `review` as of `heads`, or now; `None` unless all their parts can be read.
+    /// Returns the last ratings of `review` as of `heads`, or now; `None` unless all their parts
+    /// can be read.
     pub fn last_ratings(self, review: ReviewId, heads: Option<&[EditId]>) -> Option<LastRatings> {
         let mut ratings = LastRatings::new();
         let mut number = 0;
@@ -79,12 +82,14 @@ impl Dossier<'_> {
         }
     }
 
-    /// Returns the header of the signed copy of `review` as of `heads`. A review that 0.3.0 finished has none.
+    /// Returns the header of the signed copy of `review` as of `heads`. A review that 0.3.0
+    /// finished has none.
     pub fn copy_header(self, review: ReviewId, heads: &[EditId]) -> Option<CopyHeader> {
         from_json(&self.0.values(&DossierKey::Copy(review).to_text(), Some(heads)).first()?.value)
     }
 
-    /// Returns the signed copy of `review` as of `heads`, without its tier; `None` unless all its entries can be read.
+    /// Returns the signed copy of `review` as of `heads`, without its tier; `None` unless all its
+    /// entries can be read.
     pub fn signed_copy(self, review: ReviewId, heads: &[EditId]) -> Option<StoredResult> {
         let header = self.copy_header(review, heads)?;
         let mut copy = StoredResult { overall: header.overall, ..StoredResult::default() };

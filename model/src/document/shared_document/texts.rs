@@ -1,8 +1,9 @@
 //! Automerge texts in a document, and the operations that splices become.
 //!
-//! Two people may begin offline from the same wording. If each inserted it, the merged text would have it twice. So a
-//! text is created by a change of its own, without author, time or parents, that is derived from key, salt and wording.
-//! Every device builds the same one, and the edits of both people depend on it.
+//! Two people may begin offline from the same wording. If each inserted it, the merged text would
+//! have it twice. So a text is created by a change of its own, without author, time or parents,
+//! that is derived from key, salt and wording. Every device builds the same one, and the edits of
+//! both people depend on it.
 
 use std::num::NonZeroU64;
 
@@ -60,7 +61,8 @@ impl SharedDocument {
         Some(object)
     }
 
-    /// Returns the operations for `edit`, the first of which gets the id `first`. `parents` have to be applied.
+    /// Returns the operations for `edit`, the first of which gets the id `first`. `parents` have to
+    /// be applied.
     pub(super) fn splice_operations(
         &self,
         edit: &TextEdit,
@@ -83,7 +85,8 @@ impl SharedDocument {
         let mut operations = Vec::new();
         for splice in &edit.splices {
             let deleted = characters.get(splice.at..splice.end()).ok_or(EditError::Misplaced)?;
-            // Inside the deleted range, a replacement stays between concurrent insertions at either end of it.
+            // Inside the deleted range, a replacement stays between concurrent insertions at either
+            // end of it.
             let anchor = deleted.first().or_else(|| characters.get(splice.at.checked_sub(1)?));
             let next = OpId::new(first.counter() + operations.len() as u64, first.actor());
             operations.extend(insertions(&text, anchor, &splice.insert, &next));

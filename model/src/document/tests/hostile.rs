@@ -157,7 +157,8 @@ fn a_device_can_not_slow_a_document_down_with_merges() {
     answer(&mut lane, B, "gov", "one");
 }
 
-/// Changes honest splices into ones that no honest device writes. `known` are texts of earlier edits.
+/// Changes honest splices into ones that no honest device writes. `known` are texts of earlier
+/// edits.
 fn corrupt_texts(random: &mut RandomNumbers, texts: &mut Vec<TextEdit>, known: &[TextBase]) {
     let mut number = || [0, 1, random.roll(60), 39_000, 1 << 31, usize::MAX][random.roll(6)];
     let splice = Splice { at: number(), delete: number(), insert: "🦀\0".repeat(random.roll(3)) };

@@ -236,7 +236,8 @@ fn an_answer_replaces_earlier_ones_that_its_device_cannot_decrypt() {
     let begun = write(&mut new, B, &[first.id], &[("hr", Some("2"))]);
     let next = [("gov", Some("5")), ("it", None), ("ops", Some("4"))];
     let next = write(&mut new, B, &[first.id], &next);
-    // The lost device turns up again, and its owner answers on it before it learns of the other one.
+    // The lost device turns up again, and its owner answers on it before it learns of the other
+    // one.
     let late = write(&mut old, A, &[], &[("fm", Some("2")), ("ops", Some("1"))]);
     for lane in [&mut old, &mut new] {
         assert_eq!(lane.apply_edits([&first, &begun, &next, &late]), BTreeMap::new());

@@ -1,4 +1,5 @@
-//! Properties of lanes and dossiers: the same edits have the same result in whatever order they arrive.
+//! Properties of lanes and dossiers: the same edits have the same result in whatever order they
+//! arrive.
 
 use muster_scoring::answer::{AnswerState, PastAnswer};
 use proptest::prelude::*;
@@ -9,8 +10,8 @@ use crate::document::edit::EditContent;
 /// Something that happens to four copies of a lane. Two of them are on the same device.
 #[derive(Debug, Clone)]
 enum Step {
-    /// A copy answers questions with one edit. In `questions` each bit stands for one of [`QUESTIONS`]; option 0 takes the
-    /// answers back.
+    /// A copy answers questions with one edit. In `questions` each bit stands for one of
+    /// [`QUESTIONS`]; option 0 takes the answers back.
     Answer { copy: usize, questions: u8, option: u8 },
     /// `copy` receives all that `from` has.
     Receive { copy: usize, from: usize },

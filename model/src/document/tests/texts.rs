@@ -39,7 +39,8 @@ pub(super) fn finding(dossier: &SharedDocument) -> Finding {
     versions(dossier, None)[0].as_ref().unwrap().to_finding().unwrap()
 }
 
-/// Encodes an edit as format 3 wrote it: `sentence` is put before the observation, which began as [`WORDING`].
+/// Encodes an edit as format 3 wrote it: `sentence` is put before the observation, which began as
+/// [`WORDING`].
 pub(super) fn encode_sentence(dossier: &SharedDocument, sentence: &str) -> Vec<u8> {
     let setting = json!({ "setting": [REVIEW, SettingKey::Judgement(key())] }).to_string();
     let field = json!({ "field": [REVIEW, key(), "observation"] }).to_string();

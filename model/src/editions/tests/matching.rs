@@ -1,4 +1,5 @@
-//! Tests of matching questions in two versions of a list, with changed ids, reference numbers or file names.
+//! Tests of matching questions in two versions of a list, with changed ids, reference numbers or
+//! file names.
 
 use std::fmt::Write as _;
 

@@ -25,7 +25,8 @@ pub(super) const FILES: [&str; 10] = [
     file!("iso-27001-2022-to-nis2.yaml"),
 ];
 
-/// Returns the shipped crosswalks, parsed on first use. Invalid files are left out; a test checks that there are none.
+/// Returns the shipped crosswalks, parsed on first use. Invalid files are left out; a test checks
+/// that there are none.
 pub(super) fn shipped_crosswalks() -> &'static [Arc<Crosswalk>] {
     static PARSED: OnceLock<Vec<Arc<Crosswalk>>> = OnceLock::new();
     PARSED.get_or_init(|| FILES.into_iter().filter_map(read_file).map(Arc::new).collect())

@@ -68,7 +68,8 @@ fn relations_are_derived_only_if_there_is_no_direct_crosswalk() {
     assert!(links.iter().all(|it| it.through == Some("cmmc-2-l2") && it.sources.len() == 2));
     let direct_links = set.links(level_2, iso);
     assert!(!direct_links.is_empty() && direct_links.iter().all(|it| it.through.is_none()));
-    // Both frameworks overlap with categories of the CSF, which doesn't imply a relation between them.
+    // Both frameworks overlap with categories of the CSF, which doesn't imply a relation between
+    // them.
     assert!(!set.links(c2m2, csf).is_empty() && set.links(c2m2, level_2).is_empty());
 }
 

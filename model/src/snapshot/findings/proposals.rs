@@ -89,7 +89,8 @@ impl ProposingReview<'_> {
         !self.follows(closed) && !finding.is_checked_again(closed, shortfall)
     }
 
-    /// Returns whether a person has put `shortfall` aside in an earlier review, and its level hasn't fallen since.
+    /// Returns whether a person has put `shortfall` aside in an earlier review, and its level
+    /// hasn't fallen since.
     fn is_put_aside(self, finding: &ListedFinding, shortfall: &Shortfall) -> bool {
         let change = finding.change.as_ref();
         let accepted =
@@ -102,7 +103,8 @@ impl ProposingReview<'_> {
 }
 
 impl ListedFinding {
-    /// Returns the last time that it was fixed, kept as fixed or deleted; `None` if it is open or accepted.
+    /// Returns the last time that it was fixed, kept as fixed or deleted; `None` if it is open or
+    /// accepted.
     fn closing(&self) -> Option<&Occasion> {
         let fix = self.change.as_ref().filter(|it| it.state == FindingState::Fixed);
         self.deleted.as_ref().or(fix.map(|it| it.upheld.as_ref().unwrap_or(&it.occasion)))
@@ -119,8 +121,8 @@ impl ListedFinding {
         }
     }
 
-    /// Compares the level of `shortfall` with the lowest one that the finding has had; `None` if it isn't about that
-    /// shortfall, but about another fault of the subject.
+    /// Compares the level of `shortfall` with the lowest one that the finding has had; `None` if it
+    /// isn't about that shortfall, but about another fault of the subject.
     fn compare_level(&self, framework: &Framework, shortfall: &Shortfall) -> Option<Ordering> {
         let question = self.questions.first().filter(|it| **it == shortfall.question)?;
         let scale = framework.scale_of(framework.node(question)?)?;
@@ -150,7 +152,8 @@ impl FindingList<'_> {
             {
                 continue;
             }
-            // A review that is being corrected doesn't count the checks that were made since its signature.
+            // A review that is being corrected doesn't count the checks that were made since its
+            // signature.
             let is_later_check = self.rated.is_some()
                 && shortfall.check != review.check_of(&shortfall.question).map(CheckOutcome::from);
             let occasion = Occasion {
@@ -269,13 +272,15 @@ impl FindingList<'_> {
         })
     }
 
-    /// Returns whether `shortfall` doesn't count among the worst gaps. The latest finding of an earlier review decides.
+    /// Returns whether `shortfall` doesn't count among the worst gaps. The latest finding of an
+    /// earlier review decides.
     fn is_put_aside(&self, source: ProposingReview<'_>, shortfall: &Shortfall) -> bool {
         let earlier = self.related(shortfall).filter(|it| source.follows(&it.opened));
         earlier.max_by_key(|it| it.number).is_some_and(|it| source.is_put_aside(it, shortfall))
     }
 
-    /// Proposes to reopen the latest finding about `shortfall`, if that shows no rise since its fix. Returns whether it does.
+    /// Proposes to reopen the latest finding about `shortfall`, if that shows no rise since its
+    /// fix. Returns whether it does.
     fn propose_reopening(
         &mut self,
         framework: &Framework,
@@ -304,7 +309,8 @@ impl FindingList<'_> {
         true
     }
 
-    /// Returns the id of `question`, or one that is derived from it if that is taken. Every device finds the same.
+    /// Returns the id of `question`, or one that is derived from it if that is taken. Every device
+    /// finds the same.
     fn free_id(&self, question: &NodeId) -> Name {
         let mut id = question.clone();
         let mut attempt = 1;
@@ -315,7 +321,8 @@ impl FindingList<'_> {
         id
     }
 
-    /// Returns the severity that the table gives `finding` now. It covers all its questions, so the worst one counts.
+    /// Returns the severity that the table gives `finding` now. It covers all its questions, so the
+    /// worst one counts.
     pub(super) fn present_severity(&self, finding: &ListedFinding) -> Severity {
         let Some((first, others)) = finding.questions.split_first() else {
             return finding.severity;
@@ -330,12 +337,14 @@ impl FindingList<'_> {
         let priority =
             priority.filter(|_| !self.is_judged(question) && !self.is_silenced(question));
         match (gap, priority.map(Priority::severity_above_lowest_level)) {
-            // It was opened on a subject that was fine, so its fault isn't the gap, and is no milder for it.
+            // It was opened on a subject that was fine, so its fault isn't the gap, and is no
+            // milder for it.
             (Some(gap), _) if finding.level.is_none() => finding.severity.max(gap.severity),
             (Some(gap), _) => gap.severity,
             // It said no more than that there is a gap, and only waits for its tick.
             (None, Some(_)) if finding.level.is_some() && finding.is_unworded() => Severity::Low,
-            // A fault that a person described may outlast the gap, but isn't worse than its last level.
+            // A fault that a person described may outlast the gap, but isn't worse than its last
+            // level.
             (None, Some(mildest)) if finding.level.is_some() => finding.severity.min(mildest),
             // Neither a missing rating nor the lead's judgement is progress.
             (None, _) => finding.severity,

@@ -199,7 +199,8 @@ impl ReviewFinding {
 }
 
 impl Review {
-    /// Returns the findings of this review, given the rated questions. Unless format 3 finished it, only stored ones count.
+    /// Returns the findings of this review, given the rated questions. Unless format 3 finished it,
+    /// only stored ones count.
     fn findings_among(&self, ranked: &[QuestionStanding<'_>]) -> Vec<ReviewFinding> {
         let mut stored: BTreeMap<&Name, Finding> = BTreeMap::new();
         for (key, it) in self.settings.carried_parts() {
@@ -247,7 +248,8 @@ impl Review {
         findings
     }
 
-    /// Gives each new finding the number that it had in an earlier version, or else one that was never used.
+    /// Gives each new finding the number that it had in an earlier version, or else one that was
+    /// never used.
     fn number_new_findings(&self, findings: &mut [ReviewFinding]) {
         let (last_carried, _) = self.carried_list();
         let mut kept = self.numbers_of_earlier_versions();
@@ -262,7 +264,8 @@ impl Review {
         }
     }
 
-    /// Returns the number of each finding of an earlier version, also of those that a correction took out.
+    /// Returns the number of each finding of an earlier version, also of those that a correction
+    /// took out.
     fn numbers_of_earlier_versions(&self) -> BTreeMap<Name, usize> {
         match self.settings.judged(&JudgementKey::FindingNumbers) {
             Some(JudgementValue::FindingNumbers(numbers)) => numbers.clone(),
@@ -334,8 +337,8 @@ impl Review {
             && finding.questions.iter().any(|it| self.has_new_check(it))
     }
 
-    /// Returns whether the question of a `carried` finding is unchecked, and has reached its goal in the eyes of all
-    /// who rated it lowest.
+    /// Returns whether the question of a `carried` finding is unchecked, and has reached its goal
+    /// in the eyes of all who rated it lowest.
     fn has_recovered(&self, standing: &QuestionStanding<'_>, carried: &Carried) -> bool {
         let id = &standing.question.id;
         if standing.falls_short() || self.check_of(id).is_some() {
@@ -353,7 +356,8 @@ impl Review {
         critics.all(|(member, _)| now.get(member).and_then(|it| position(it.as_ref())) >= needed)
     }
 
-    /// Returns the questions that become findings besides the `listed` ones, the most important first.
+    /// Returns the questions that become findings besides the `listed` ones, the most important
+    /// first.
     fn suggested_questions<'a>(
         &self,
         ranked: &[QuestionStanding<'a>],
@@ -403,8 +407,8 @@ fn place_by_severity(findings: &[ReviewFinding], severity: Severity) -> usize {
         .map_or(0, |it| it + 1)
 }
 
-/// Returns whether `finding` has a title or observation of its own, or else a first question that falls short. Without
-/// either, Muster's wording would describe a strength, or nothing.
+/// Returns whether `finding` has a title or observation of its own, or else a first question that
+/// falls short. Without either, Muster's wording would describe a strength, or nothing.
 fn has_something_to_say(ranked: &[QuestionStanding<'_>], finding: &Finding) -> bool {
     let is_described = |question| {
         let has_words = [&finding.observation, &finding.consequence, &finding.response]

@@ -30,7 +30,8 @@ enum Cap {
 }
 
 impl Review {
-    /// Returns the questions that format 3 rated above their latest check. Those checks have ended for good.
+    /// Returns the questions that format 3 rated above their latest check. Those checks have ended
+    /// for good.
     pub fn outgrown_checks(&self, framework: &Framework) -> Vec<NodeId> {
         if !self.earlier.is_format_3 {
             return Vec::new();
@@ -46,7 +47,8 @@ impl Review {
         ranked.into_iter().map(|it| it.question.id.clone()).collect()
     }
 
-    /// Selects the checks that count, given all other `inputs`. Of concurrent ones it is the lowest.
+    /// Selects the checks that count, given all other `inputs`. Of concurrent ones it is the
+    /// lowest.
     pub(crate) fn checks_of_format_3(
         &self,
         framework: &Framework,
@@ -91,8 +93,9 @@ impl Review {
         checks
     }
 
-    /// Returns the directions in which changed answers may move the rating away from an earlier check of `question`.
-    /// A newcomer can only lower it. “Not applicable” counts as above every level.
+    /// Returns the directions in which changed answers may move the rating away from an earlier
+    /// check of `question`. A newcomer can only lower it. “Not applicable” counts as above every
+    /// level.
     fn challenges(
         &self,
         framework: &Framework,
@@ -120,7 +123,8 @@ impl Review {
         Some(inputs.answers_to(question)?.iter().filter_map(challenge).collect())
     }
 
-    /// Returns the cap on `question`; `None` unless its last check is from an earlier review, failed, and has a finding.
+    /// Returns the cap on `question`; `None` unless its last check is from an earlier review,
+    /// failed, and has a finding.
     fn cap(&self, question: &NodeId) -> Option<Cap> {
         self.carried_check(question)?;
         let cap = |(key, it): (&CarriedKey, &Carried)| {

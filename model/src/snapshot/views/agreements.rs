@@ -41,8 +41,8 @@ impl WorkspaceViews {
     }
 }
 
-/// Returns the history of the agreed answer to `question` up to the closing. `None` if the review isn't closed, or
-/// edits that the closing names haven't arrived.
+/// Returns the history of the agreed answer to `question` up to the closing. `None` if the review
+/// isn't closed, or edits that the closing names haven't arrived.
 fn counted_history(
     dossier: Dossier<'_>,
     folded: &FoldedReview,
@@ -52,8 +52,8 @@ fn counted_history(
     dossier.0.has_edits(heads).then(|| dossier.agreement_history(folded.id, question, Some(heads)))
 }
 
-/// Returns the status of the agreed answer that `edit` wrote. `counted` is the history up to the closing, or all of it
-/// if there is none.
+/// Returns the status of the agreed answer that `edit` wrote. `counted` is the history up to the
+/// closing, or all of it if there is none.
 fn agreement_status(counted: &[PastValue<Option<Agreement>>], edit: EditId) -> AgreementStatus {
     if !counted.iter().any(|it| it.written.edit == edit) {
         AgreementStatus::Late

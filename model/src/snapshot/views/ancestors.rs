@@ -13,8 +13,8 @@ use super::{DocumentChange, WorkspaceViews};
 use crate::control::op::ControlEntry;
 
 impl WorkspaceViews {
-    /// Returns the views as the author of `op` had them: with `op` and its ancestors, and with the edits `heads` and
-    /// their ancestors.
+    /// Returns the views as the author of `op` had them: with `op` and its ancestors, and with the
+    /// edits `heads` and their ancestors.
     pub(super) fn known_at_operation(
         &self,
         op: EnvelopeId,
@@ -37,8 +37,8 @@ impl WorkspaceViews {
         self.find_ancestors(envelopes).into_values().cloned().collect()
     }
 
-    /// Returns the operations that a device needs before those among `envelopes` take effect there, including
-    /// themselves. Operations that aren't here are left out.
+    /// Returns the operations that a device needs before those among `envelopes` take effect there,
+    /// including themselves. Operations that aren't here are left out.
     pub fn required_operations(
         &self,
         envelopes: &[EnvelopeId],

@@ -1,11 +1,12 @@
 //! Decides whether a device had the right to write a change of a lane or dossier.
 //!
-//! The *log* of a device is the chain of envelopes that it wrote. Clocks can't be trusted, so an operation that removes
-//! a device or changes a role names a *cutoff*: the last envelope of that log that the author of the operation had
-//! received. Envelopes up to the cutoff are judged by the old rights, later ones by the new rights.
+//! The *log* of a device is the chain of envelopes that it wrote. Clocks can't be trusted, so an
+//! operation that removes a device or changes a role names a *cutoff*: the last envelope of that
+//! log that the author of the operation had received. Envelopes up to the cutoff are judged by the
+//! old rights, later ones by the new rights.
 //!
-//! Example: Ben wrote envelopes 1 to 5, and Ana removes him when she has 1 to 3. Then 4 and 5 are *expired*. They count
-//! when an owner accepts them (see `control/fold/exemptions.rs`).
+//! Example: Ben wrote envelopes 1 to 5, and Ana removes him when she has 1 to 3. Then 4 and 5 are
+//! *expired*. They count when an owner accepts them (see `control/fold/exemptions.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +32,8 @@ pub(super) struct WriteAuthority {
     targets: BTreeMap<StreamId, StreamTarget>,
     /// The keys that each lane's member has announced in the control history.
     keys: BTreeMap<StreamId, BTreeSet<KeyId>>,
-    /// Heads named by reveals and finishes. They and their ancestors count, even if their authors were removed since.
+    /// Heads named by reveals and finishes. They and their ancestors count, even if their authors
+    /// were removed since.
     pinned_heads: BTreeMap<StreamId, BTreeSet<EditId>>,
 }
 
@@ -67,8 +69,8 @@ pub(super) enum WriteVerdict {
 #[derive(Debug, PartialEq, Eq, serde::Serialize)]
 struct WriteRight {
     member: MemberId,
-    /// For each operation that removed the device: the part of its log that the remover had seen. An envelope counts
-    /// if it is in all of these parts. Empty for a current device.
+    /// For each operation that removed the device: the part of its log that the remover had seen.
+    /// An envelope counts if it is in all of these parts. Empty for a current device.
     counted_logs: Vec<BTreeSet<EnvelopeId>>,
     /// Late envelopes that an owner accepted. They count under the member's highest role.
     accepted: BTreeSet<EnvelopeId>,
@@ -110,7 +112,8 @@ impl WriteRight {
         }
     }
 
-    /// Returns the role under which `envelope` was written: the latest role that the member got before writing it.
+    /// Returns the role under which `envelope` was written: the latest role that the member got
+    /// before writing it.
     fn role_at(&self, envelope: EnvelopeId) -> Role {
         if self.accepted.contains(&envelope) {
             return self.highest_role();
@@ -164,8 +167,8 @@ impl WriteAuthority {
         changed.map(|(device, _)| *device).collect()
     }
 
-    /// Returns whether `stream` lost nothing since `old`: its document is still known, and all its keys are still
-    /// announced.
+    /// Returns whether `stream` lost nothing since `old`: its document is still known, and all its
+    /// keys are still announced.
     pub(super) fn keeps_stream(&self, stream: StreamId, old: &Self) -> bool {
         let keeps_keys = |keys: &BTreeSet<KeyId>| {
             self.keys.get(&stream).is_some_and(|current| current.is_superset(keys))
@@ -191,14 +194,15 @@ impl WriteAuthority {
         self.pinned_heads.get(&stream).into_iter().flatten().copied()
     }
 
-    /// Returns whether the announced keys or the pinned edits of `stream` differ from those in `old`. Either can
-    /// make expired changes count.
+    /// Returns whether the announced keys or the pinned edits of `stream` differ from those in
+    /// `old`. Either can make expired changes count.
     pub(super) fn has_other_keys_or_pins(&self, stream: StreamId, old: &Self) -> bool {
         self.keys.get(&stream) != old.keys.get(&stream)
             || self.pinned_heads.get(&stream) != old.pinned_heads.get(&stream)
     }
 
-    /// Returns whether `envelope` lies after the cutoff of its removed device, and no owner accepted it.
+    /// Returns whether `envelope` lies after the cutoff of its removed device, and no owner
+    /// accepted it.
     pub(super) fn is_cut_off(&self, device: DeviceId, envelope: EnvelopeId) -> bool {
         self.devices.get(&device).is_some_and(|it| it.is_expired(envelope))
     }
@@ -219,8 +223,8 @@ impl WriteAuthority {
         self.targets.get(&stream).copied()
     }
 
-    /// Returns whether `device` was removed or its member's role changed, so that the place of an envelope in its log
-    /// matters.
+    /// Returns whether `device` was removed or its member's role changed, so that the place of an
+    /// envelope in its log matters.
     pub(super) fn has_cutoffs(&self, device: DeviceId) -> bool {
         let write_right = self.devices.get(&device);
         write_right.is_some_and(|it| !it.counted_logs.is_empty() || !it.later_roles.is_empty())
@@ -233,13 +237,13 @@ impl WriteAuthority {
             return WriteVerdict::Unknown;
         };
         let check = |role: Role| check_role(target, write_right.member, role, change);
-        // A change that none of the member's roles allowed is refused. One that another of their roles allowed is only
-        // expired.
+        // A change that none of the member's roles allowed is refused. One that another of their
+        // roles allowed is only expired.
         if let Err(why) = check(write_right.highest_role()) {
             return WriteVerdict::Refused(why);
         }
-        // A lane's key has to be announced: otherwise only the author could read the change. Dossiers have the control
-        // key.
+        // A lane's key has to be announced: otherwise only the author could read the change.
+        // Dossiers have the control key.
         let is_announced =
             |key: &KeyId| self.keys.get(&change.stream).is_some_and(|it| it.contains(key));
         let is_readable_by_others = matches!(target, StreamTarget::Dossier(_))

@@ -1,7 +1,7 @@
 //! Batches of new operations, which are folded once and not after each of them.
 //!
-//! Until a batch ends, the control state lacks its operations. Only those that take no right away are held back, so no
-//! decision about a key is made on an outdated state.
+//! Until a batch ends, the control state lacks its operations. Only those that take no right away
+//! are held back, so no decision about a key is made on an outdated state.
 
 use std::collections::BTreeSet;
 
@@ -49,7 +49,8 @@ impl WorkspaceViews {
         }
     }
 
-    /// Returns the list in which `op` waits for the end of the batch. If it can't wait, adds the operations before it.
+    /// Returns the list in which `op` waits for the end of the batch. If it can't wait, adds the
+    /// operations before it.
     pub(super) fn waiting_list(&mut self, op: &ControlOp) -> Option<&mut Vec<ControlEntry>> {
         use ControlOp::{Admit, Assign, Invite, LaneKey, Reveal, Submit};
 

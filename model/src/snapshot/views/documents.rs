@@ -1,8 +1,10 @@
-//! The lanes and dossiers of a workspace, built from every change that arrived for them and may be written.
+//! The lanes and dossiers of a workspace, built from every change that arrived for them and may be
+//! written.
 //!
-//! A *change* is an edit with the data of its envelope. It is *expired* if its author had lost the right to write it.
-//! An expired change is still applied (*adopted*) if a reveal or closing pinned it, or if a valid change builds on it.
-//! Otherwise removing a member would alter finished results, or block other members' edits.
+//! A *change* is an edit with the data of its envelope. It is *expired* if its author had lost the
+//! right to write it. An expired change is still applied (*adopted*) if a reveal or closing pinned
+//! it, or if a valid change builds on it. Otherwise removing a member would alter finished results,
+//! or block other members' edits.
 
 mod stored;
 
@@ -42,7 +44,8 @@ pub(super) struct DocumentStore {
     pub(super) runner: TaskRunner,
 }
 
-/// Applied edits with entries that this version doesn't know: their author, and the number of these entries.
+/// Applied edits with entries that this version doesn't know: their author, and the number of these
+/// entries.
 type UnknownEntries = BTreeMap<EditId, (DeviceId, usize)>;
 
 /// All changes of one lane or dossier, and the document that they build.
@@ -57,7 +60,8 @@ struct DocumentStream {
     document: Option<SharedDocument>,
     /// The action plan of a dossier, read from the document on first use.
     action_plan: OnceLock<Arc<ActionPlan>>,
-    /// Increases whenever pending changes are processed. Caches use it to detect that the document may have changed.
+    /// Increases whenever pending changes are processed. Caches use it to detect that the document
+    /// may have changed.
     revision: u64,
     /// Number of times that the document was rebuilt from scratch, which may take edits out of it.
     generation: u64,
@@ -70,7 +74,8 @@ enum ExclusionReason {
     Undecided,
     /// It follows an edit that is not here.
     Incomplete,
-    /// It was written after its author lost the right to: after a removal, a revoked device or a change of role.
+    /// It was written after its author lost the right to: after a removal, a revoked device or a
+    /// change of role.
     Expired,
     Refused(ChangeRefusal),
 }
@@ -78,10 +83,11 @@ enum ExclusionReason {
 /// The result of looking up a list of heads in a document that may lack some of them.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct PresentEdits {
-    /// The heads, sorted. A head that isn't in the document is replaced by its nearest ancestors that are.
+    /// The heads, sorted. A head that isn't in the document is replaced by its nearest ancestors
+    /// that are.
     pub(super) heads: Vec<EditId>,
-    /// Whether some of the edits are missing and may still arrive or be applied. Expired and refused ones aren't
-    /// awaited.
+    /// Whether some of the edits are missing and may still arrive or be applied. Expired and
+    /// refused ones aren't awaited.
     pub(super) is_partial: bool,
 }
 
@@ -154,8 +160,8 @@ impl DocumentStream {
         }
     }
 
-    /// Adopts the expired changes that are pinned, or are ancestors of a pinned or permitted change. Returns whether
-    /// there were any; they still have to be applied.
+    /// Adopts the expired changes that are pinned, or are ancestors of a pinned or permitted
+    /// change. Returns whether there were any; they still have to be applied.
     fn adopt_expired_changes(&mut self, id: StreamId, authority: &WriteAuthority) -> bool {
         if !self.left_out.values().any(|it| *it == ExclusionReason::Expired) {
             return false;
@@ -186,7 +192,8 @@ impl DocumentStream {
         !adopted.is_empty()
     }
 
-    /// Looks up `heads` in the document. A head that isn't in it is replaced by its nearest ancestors that are.
+    /// Looks up `heads` in the document. A head that isn't in it is replaced by its nearest
+    /// ancestors that are.
     fn find_edits(&self, heads: &[EditId]) -> PresentEdits {
         let is_here =
             |edits: &[EditId]| self.document.as_ref().is_some_and(|it| it.has_edits(edits));
@@ -212,7 +219,8 @@ impl DocumentStream {
         PresentEdits { heads: heads.map(|(edit, _)| edit).collect(), is_partial }
     }
 
-    /// Returns whether `change` arrived but is expired or refused, so that there is no point in waiting for it.
+    /// Returns whether `change` arrived but is expired or refused, so that there is no point in
+    /// waiting for it.
     fn is_expired_or_refused(&self, change: &DocumentChange) -> bool {
         let why = self.left_out.get(&change.id());
         matches!(why, Some(ExclusionReason::Expired | ExclusionReason::Refused(_)))
@@ -231,7 +239,8 @@ impl DocumentStream {
         !self.adopted.is_empty() || self.left_out.values().any(|it| *it == ExclusionReason::Expired)
     }
 
-    /// Returns the expired changes, adopted or not: one for each edit, and none for an edit that also came in time.
+    /// Returns the expired changes, adopted or not: one for each edit, and none for an edit that
+    /// also came in time.
     fn expired_edits(&self) -> Vec<&DocumentChange> {
         if !self.has_expired_changes() {
             return Vec::new();
@@ -302,7 +311,8 @@ impl DocumentStore {
         }
     }
 
-    /// Returns the members who should have a lane in `folded`: those with assignments, a lane key or answers.
+    /// Returns the members who should have a lane in `folded`: those with assignments, a lane key
+    /// or answers.
     pub(super) fn lane_members(&self, folded: &FoldedReview) -> BTreeSet<MemberId> {
         let mut people = folded.participants();
         for (id, stream) in &self.streams {
@@ -338,7 +348,8 @@ impl DocumentStore {
         self.streams.get(&stream).map(|it| it.revision).or_else(stored).unwrap_or(0)
     }
 
-    /// Returns a number that changes whenever something that was in the document of `stream` may not be there any more.
+    /// Returns a number that changes whenever something that was in the document of `stream` may
+    /// not be there any more.
     pub(super) fn generation(&self, stream: StreamId) -> u64 {
         let stored = || Some(self.stored.get(&stream)?.generation);
         self.streams.get(&stream).map(|it| it.generation).or_else(stored).unwrap_or(0)
@@ -367,7 +378,8 @@ impl DocumentStore {
         })
     }
 
-    /// Returns the expired changes that count nevertheless, because they are pinned or valid changes build on them.
+    /// Returns the expired changes that count nevertheless, because they are pinned or valid
+    /// changes build on them.
     pub(super) fn adopted_changes(&self) -> impl Iterator<Item = &DocumentChange> {
         self.streams.values().flat_map(|stream| {
             stream.expired_edits().into_iter().filter(|it| stream.adopted.contains(&it.id()))
@@ -382,7 +394,8 @@ impl DocumentStore {
         })
     }
 
-    /// Returns the stream, author and number of unknown entries. An edit that can't be decoded counts as one.
+    /// Returns the stream, author and number of unknown entries. An edit that can't be decoded
+    /// counts as one.
     pub(super) fn unknown_entries(&self) -> impl Iterator<Item = (StreamId, DeviceId, usize)> {
         let undecoded = ExclusionReason::Refused(ChangeRefusal::InvalidEdit(EditError::Unreadable));
         let refused = self.left_out().filter(move |(_, why)| **why == undecoded);
@@ -409,7 +422,8 @@ impl DocumentStore {
             return;
         }
         let changed = updated.changed_devices(&self.authority);
-        // Stored documents that may have to be rebuilt are loaded first, still under the old permissions.
+        // Stored documents that may have to be rebuilt are loaded first, still under the old
+        // permissions.
         let affected = self.stored.iter().filter(|(id, it)| {
             !updated.keeps_stream(**id, &self.authority)
                 || !it.summary.devices.is_disjoint(&changed)
@@ -431,7 +445,8 @@ impl DocumentStore {
         self.apply_pending(&streams);
     }
 
-    /// Adds changes and applies those that are permitted. One that is known already changes nothing.
+    /// Adds changes and applies those that are permitted. One that is known already changes
+    /// nothing.
     pub(super) fn add_changes(&mut self, changes: Vec<DocumentChange>) {
         let streams: BTreeSet<StreamId> = changes.iter().map(|it| it.stream).collect();
         for id in &streams {
@@ -443,7 +458,8 @@ impl DocumentStore {
         self.apply_pending(&streams);
     }
 
-    /// Removes the only changes of `envelopes`. The document is built again unless other changes hold their edits.
+    /// Removes the only changes of `envelopes`. The document is built again unless other changes
+    /// hold their edits.
     pub(super) fn remove_changes(&mut self, id: StreamId, envelopes: &[EnvelopeId]) {
         self.load_stream(id);
         let Some(stream) = self.streams.get_mut(&id) else { return };

@@ -1,7 +1,8 @@
-//! Warnings about *expired* changes: those written after their author was removed or demoted, or their device revoked.
+//! Warnings about *expired* changes: those written after their author was removed or demoted, or
+//! their device revoked.
 //!
-//! They don't count, unless they are *adopted* because a reveal or closing pinned them or valid changes build on them
-//! (see `documents`).
+//! They don't count, unless they are *adopted* because a reveal or closing pinned them or valid
+//! changes build on them (see `documents`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +18,8 @@ use crate::{
     },
 };
 
-/// Returns warnings about other members' expired changes, and about all adopted changes. `device` is this device.
+/// Returns warnings about other members' expired changes, and about all adopted changes. `device`
+/// is this device.
 pub(super) fn expired_change_warnings(
     control: &ControlState,
     documents: &DocumentStore,
@@ -44,7 +46,8 @@ fn member_name(control: &ControlState, member: MemberId) -> Option<String> {
     control.members.get(&member).map(|it| it.name.clone())
 }
 
-/// Returns the changes of this device's own member that do not count any more, grouped by lane or dossier.
+/// Returns the changes of this device's own member that do not count any more, grouped by lane or
+/// dossier.
 pub(super) fn own_expired_changes(
     control: &ControlState,
     documents: &DocumentStore,

@@ -1,4 +1,5 @@
-//! Fingerprint of a result: a code that members read to each other. Equal codes mean equal inputs and tier.
+//! Fingerprint of a result: a code that members read to each other. Equal codes mean equal inputs
+//! and tier.
 
 use std::collections::BTreeMap;
 

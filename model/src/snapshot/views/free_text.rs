@@ -1,4 +1,5 @@
-//! The decrypted [free text](crate::content::free_text) of a workspace, and the part that counts and may be shown on this device.
+//! The decrypted [free text](crate::content::free_text) of a workspace, and the part that counts
+//! and may be shown on this device.
 
 pub(super) mod replaced;
 
@@ -249,7 +250,8 @@ impl ShownFreeText {
 }
 
 impl WorkspaceViews {
-    /// Adds the text of `envelope`, which `key` sealed. It is shown after [`Self::process_pending`].
+    /// Adds the text of `envelope`, which `key` sealed. It is shown after
+    /// [`Self::process_pending`].
     pub fn add_text(&mut self, envelope: EnvelopeId, key: Option<KeyId>, text: Text) {
         let stream = text.content.stream;
         self.free_text
@@ -291,7 +293,8 @@ impl WorkspaceViews {
             .map(|(envelope, it)| (*envelope, &it.text.content))
     }
 
-    /// Returns the operations that erase notes of `member` which were first recorded for another guest, and then replaced.
+    /// Returns the operations that erase notes of `member` which were first recorded for another
+    /// guest, and then replaced.
     ///
     /// All replaced versions of such a note go, so that none becomes current again.
     pub fn withdrawals_of_misfiled_notes(&self, member: MemberId) -> Vec<ControlOp> {

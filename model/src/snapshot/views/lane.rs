@@ -1,7 +1,9 @@
-//! View of one lane: the answers that this device can read, those that count, and problems with them.
+//! View of one lane: the answers that this device can read, those that count, and problems with
+//! them.
 //!
-//! Until the reveal or the closing, the current answers count. Then the heads of the lane are *pinned*: the answers as
-//! of these heads count, and later ones are *late*. A lane is *sealed* if this device lacks its key.
+//! Until the reveal or the closing, the current answers count. Then the heads of the lane are
+//! *pinned*: the answers as of these heads count, and later ones are *late*. A lane is *sealed* if
+//! this device lacks its key.
 
 use std::{
     cell::LazyCell,
@@ -37,7 +39,8 @@ pub(super) struct CachedLane {
     cache_key: LaneCacheKey,
 }
 
-/// Facts about the counted answers of a lane. They spare reading every lane when one of them changes.
+/// Facts about the counted answers of a lane. They spare reading every lane when one of them
+/// changes.
 #[derive(Debug, Clone)]
 pub(super) struct AnswerSummary {
     pub(super) last_answered: Option<Timestamp>,
@@ -102,7 +105,8 @@ impl CachedLane {
         lane
     }
 
-    /// Builds the view of the lane of `member`. It shares the answers of `previous` if they are unchanged.
+    /// Builds the view of the lane of `member`. It shares the answers of `previous` if they are
+    /// unchanged.
     pub(super) fn new(
         source: &ReviewSource<'_>,
         folded: &FoldedReview,
@@ -194,7 +198,8 @@ fn lane_access(source: &ReviewSource<'_>, folded: &FoldedReview, member: MemberI
     let readable = if has_announced_key {
         (source.readable)(folded.id, member)
     } else {
-        // The member has announced no key, so nothing is written yet. Predict whether this device will get the key.
+        // The member has announced no key, so nothing is written yet. Predict whether this device
+        // will get the key.
         mine || folded.visibility(source.my_role()) != Visibility::OwnOnly
     };
     match (readable, mine) {

@@ -1,4 +1,5 @@
-//! Finds *late work*: what a device wrote after the cutoff of its removal or demotion, and an owner may accept.
+//! Finds *late work*: what a device wrote after the cutoff of its removal or demotion, and an owner
+//! may accept.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,7 +25,8 @@ pub struct LateEnvelope {
 }
 
 impl WorkspaceViews {
-    /// Returns whether `envelope` is a member's work, or may belong to late work that an owner accepted.
+    /// Returns whether `envelope` is a member's work, or may belong to late work that an owner
+    /// accepted.
     pub fn may_count(&self, author: DeviceId, envelope: EnvelopeId) -> bool {
         let control = self.control();
         control.devices.contains_key(&author)
@@ -33,7 +35,8 @@ impl WorkspaceViews {
                 && !self.documents.authority.is_cut_off(author, envelope)
     }
 
-    /// Returns the reviews that take no late work: those that are finished, unless a late finish or correction waits.
+    /// Returns the reviews that take no late work: those that are finished, unless a late finish or
+    /// correction waits.
     pub fn final_reviews(&self) -> BTreeSet<ReviewId> {
         let control = self.control();
         control
@@ -160,7 +163,8 @@ impl WorkspaceViews {
             && device.is_some_and(|it| self.control().member_id_of(&it).is_some())
     }
 
-    /// Returns whether this device sent the answers of `member` in `review` under an admission that became void.
+    /// Returns whether this device sent the answers of `member` in `review` under an admission that
+    /// became void.
     pub fn has_submitted_before_admission(&self, review: ReviewId, member: MemberId) -> bool {
         let control = self.control();
         let void = control.log.iter().filter(|it| it.device == self.device && it.by.is_none());
@@ -191,14 +195,16 @@ impl WorkspaceViews {
         streams
     }
 
-    /// Returns a warning for each member with late work, and the operations that these warnings cover.
+    /// Returns a warning for each member with late work, and the operations that these warnings
+    /// cover.
     pub(super) fn late_work_warnings(&self) -> (Vec<Warning>, BTreeSet<EnvelopeId>) {
         let control = self.control();
         let mut warnings = Vec::new();
         let mut covered = BTreeSet::new();
         for (member, envelopes) in self.late_work(&self.final_reviews(), &[]) {
             let mut ids: BTreeSet<EnvelopeId> = envelopes.iter().map(|it| it.id).collect();
-            // The admission of a person with Muster stays void. Once their invitation counts, they wait to be accepted again.
+            // The admission of a person with Muster stays void. Once their invitation counts, they
+            // wait to be accepted again.
             let operations = envelopes.iter().filter_map(|it| self.entries.get(&it.id));
             ids.extend(operations.flat_map(|it| self.admissions_by(it)));
             let events = control.log.iter().filter(|it| ids.contains(&it.op)).map(|it| &it.what);

@@ -1,7 +1,8 @@
 //! The order of the envelopes in each device's log.
 //!
-//! A log is a chain, unless it has *forked* because a backup was restored or a machine was cloned. One branch of each
-//! log, the *trunk*, is kept as a list of ids, which takes a quarter of the memory of a map.
+//! A log is a chain, unless it has *forked* because a backup was restored or a machine was cloned.
+//! One branch of each log, the *trunk*, is kept as a list of ids, which takes a quarter of the
+//! memory of a map.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -31,7 +32,8 @@ pub(super) struct LogOrder {
 struct DeviceLog {
     /// Envelopes number 1, 2, 3 and so on; each follows the one before it.
     trunk: Vec<EnvelopeId>,
-    /// Envelopes that didn't continue the trunk when they were added, each with its number and its predecessor.
+    /// Envelopes that didn't continue the trunk when they were added, each with its number and its
+    /// predecessor.
     branches: BTreeMap<EnvelopeId, (u32, EnvelopeId)>,
 }
 

@@ -1,7 +1,9 @@
-//! Reviews as they are shown: lanes, shared decisions and result. They are only computed again after a change.
+//! Reviews as they are shown: lanes, shared decisions and result. They are only computed again
+//! after a change.
 //!
-//! The result of a closed review must not change. So it uses the dossier and roles as of its closing. Targets are
-//! the exception, if no score depends on them: they are plans for the future, and can still be set.
+//! The result of a closed review must not change. So it uses the dossier and roles as of its
+//! closing. Targets are the exception, if no score depends on them: they are plans for the future,
+//! and can still be set.
 
 use std::{
     cmp::Reverse,
@@ -61,7 +63,8 @@ impl ReviewSource<'_> {
         self.control.members.get(&self.me?).map(|it| it.role)
     }
 
-    /// Returns whether no person other than the user has Muster in this workspace, or an invitation that isn't revoked.
+    /// Returns whether no person other than the user has Muster in this workspace, or an invitation
+    /// that isn't revoked.
     fn is_only_reader(&self) -> bool {
         let control = self.control;
         let mut readers = control.members.values().filter(|it| !it.guest && it.removed.is_none());
@@ -102,7 +105,8 @@ impl ReviewSource<'_> {
         reviews.into_iter().map(|it| it.id).collect()
     }
 
-    /// Reads the checks and ratings from before `folded`: for a finished review, those that it was finished with.
+    /// Reads the checks and ratings from before `folded`: for a finished review, those that it was
+    /// finished with.
     fn earlier_judgement(
         &self,
         folded: &FoldedReview,
@@ -141,7 +145,8 @@ impl ReviewSource<'_> {
 
     /// Returns the settings to show, given the `counted` ones that the result is computed with.
     ///
-    /// Both differ only in a closed review whose scores don't depend on targets: there the latest targets are shown.
+    /// Both differ only in a closed review whose scores don't depend on targets: there the latest
+    /// targets are shown.
     fn shown_settings(
         &self,
         folded: &FoldedReview,
@@ -167,8 +172,8 @@ impl ReviewSource<'_> {
         self.review_settings_at(assessment, None, None)
     }
 
-    /// Returns the settings of `review`, or of the next review if it is `None`, as the dossier had them at `heads`;
-    /// `None` stands for the latest state.
+    /// Returns the settings of `review`, or of the next review if it is `None`, as the dossier had
+    /// them at `heads`; `None` stands for the latest state.
     fn review_settings_at(
         &self,
         assessment: AssessmentId,
@@ -278,8 +283,8 @@ impl ReviewCacheKey {
 }
 
 impl ReviewCache {
-    /// Computes the review `id` as it is in `past`, which has a part of the edits of `documents`. Lanes with the same
-    /// edits aren't read again, and share their answers with this cache.
+    /// Computes the review `id` as it is in `past`, which has a part of the edits of `documents`.
+    /// Lanes with the same edits aren't read again, and share their answers with this cache.
     pub(super) fn past_review(
         &self,
         documents: &DocumentStore,
@@ -355,8 +360,8 @@ fn refresh_lanes(
     lanes
 }
 
-/// Returns the day on which the age of evidence is judged. Without a reveal it is the day of the last answer that
-/// counts.
+/// Returns the day on which the age of evidence is judged. Without a reveal it is the day of the
+/// last answer that counts.
 fn as_of(folded: &FoldedReview, lanes: &BTreeMap<MemberId, CachedLane>) -> Date {
     if folded.reveal.is_some() || folded.date.is_some() {
         return folded.as_of;
@@ -376,7 +381,8 @@ fn role_in_review(control: &ControlState, folded: &FoldedReview, member: MemberI
     at_closing.or_else(|| control.members.get(&member).map(|it| it.role))
 }
 
-/// Returns the framework to score `folded` with; `None` if it is missing, or only a newer program can score it.
+/// Returns the framework to score `folded` with; `None` if it is missing, or only a newer program
+/// can score it.
 fn review_framework<'a>(
     source: &ReviewSource<'a>,
     folded: &FoldedReview,
@@ -473,7 +479,8 @@ fn build_review(
     (review, scored)
 }
 
-/// Sets the fingerprint of a scored review. `counted` are the settings that its result was computed with.
+/// Sets the fingerprint of a scored review. `counted` are the settings that its result was computed
+/// with.
 fn set_fingerprint(
     review: &mut Review,
     source: &ReviewSource<'_>,
@@ -512,8 +519,8 @@ fn counted_assignments(folded: &FoldedReview) -> BTreeMap<MemberId, BTreeSet<Nod
     assignments
 }
 
-/// Returns the inputs for scoring `review`. Parts that equal those of `previous` reuse its `Arc`s, so that only the
-/// other parts are scored again.
+/// Returns the inputs for scoring `review`. Parts that equal those of `previous` reuse its `Arc`s,
+/// so that only the other parts are scored again.
 fn scoring_inputs(
     source: &ReviewSource<'_>,
     framework: &Framework,
@@ -535,7 +542,8 @@ fn scoring_inputs(
     let agreed = review.dossier.agreed.iter().filter_map(|(question, values)| {
         Some((question.clone(), values.first()?.0.value.clone()?))
     });
-    // A note without a level must not make its author a respondent, because not every device reads it.
+    // A note without a level must not make its author a respondent, because not every device reads
+    // it.
     let has_only_notes =
         |it: &LaneView| !folded.assignments.contains_key(&it.member) && is_cleared(it);
     let mut lanes = review.lanes.clone();
@@ -564,8 +572,9 @@ fn scoring_inputs(
     inputs
 }
 
-/// Returns the same as [`collect_answers`], but reads only the lanes that have changed since `previous`, and shares the
-/// answers to all other questions with it. `None` if `previous` wasn't scored.
+/// Returns the same as [`collect_answers`], but reads only the lanes that have changed since
+/// `previous`, and shares the answers to all other questions with it. `None` if `previous` wasn't
+/// scored.
 fn update_answers(
     previous: &Review,
     lanes: &BTreeMap<MemberId, LaneView>,
@@ -607,7 +616,8 @@ fn build_dossier(
     };
     let member_id_of = |it: &DeviceId| source.control.member_id_of(it);
     let mut page = dossier.review_page(folded.id, dossier_heads(folded), &member_id_of);
-    // Targets that no score depends on may still be set after the closing, so they aren't reported as late.
+    // Targets that no score depends on may still be set after the closing, so they aren't reported
+    // as late.
     if framework.is_none_or(|it| !it.counts_targets()) {
         let is_target =
             |it: &SharedDecision| matches!(it, SharedDecision::Set(Setting::Target { .. }));
@@ -622,8 +632,8 @@ fn build_dossier(
     page
 }
 
-/// Returns the lanes of all participants. A member without assignments who cleared all answers is left out, unless
-/// the lane has a problem that users have to see ([`LaneView::alarm`]).
+/// Returns the lanes of all participants. A member without assignments who cleared all answers is
+/// left out, unless the lane has a problem that users have to see ([`LaneView::alarm`]).
 fn build_lanes(
     folded: &FoldedReview,
     cached: &BTreeMap<MemberId, CachedLane>,

@@ -1,7 +1,9 @@
-//! Finds the settings that apply to a review: targets, baselines, and *facts* (numbers that a framework asks for).
+//! Finds the settings that apply to a review: targets, baselines, and *facts* (numbers that a
+//! framework asks for).
 //!
-//! A setting is stored with the review in which it was made, its *scope*. Later reviews inherit it until it is set
-//! again: a target from “2026 H1” also applies in “2026 H2”. [`SettingKey::is_inherited`] names the exceptions.
+//! A setting is stored with the review in which it was made, its *scope*. Later reviews inherit it
+//! until it is set again: a target from “2026 H1” also applies in “2026 H2”.
+//! [`SettingKey::is_inherited`] names the exceptions.
 
 use std::collections::BTreeSet;
 
@@ -17,13 +19,13 @@ use crate::{
     document::{AuthoredValue, SettingsPage},
 };
 
-/// Scopes in which to look for a setting, in this order: the review itself, earlier reviews from the latest to the
-/// first, and `None` for settings made before the first review.
+/// Scopes in which to look for a setting, in this order: the review itself, earlier reviews from
+/// the latest to the first, and `None` for settings made before the first review.
 pub(super) type SettingScopes = Vec<Option<ReviewId>>;
 
 impl WorkspaceViews {
-    /// Returns the settings that take back what the correction of the review `id` would pass on to the next review.
-    /// `None` if it isn't being corrected, or its dossier is incomplete.
+    /// Returns the settings that take back what the correction of the review `id` would pass on to
+    /// the next review. `None` if it isn't being corrected, or its dossier is incomplete.
     pub fn settings_before_correction(&self, id: ReviewId) -> Option<Vec<Setting>> {
         let control = self.control();
         let folded = control.review(id)?;
@@ -53,8 +55,8 @@ impl WorkspaceViews {
     }
 }
 
-/// Returns whether the next review takes over a value under `key` that came after the closing. The author line is left
-/// out, because it passes only to the member who wrote it.
+/// Returns whether the next review takes over a value under `key` that came after the closing. The
+/// author line is left out, because it passes only to the member who wrote it.
 fn reaches_next_review(key: &SettingKey) -> bool {
     matches!(key, SettingKey::Judgement(JudgementKey::Check(_) | JudgementKey::Finding(_)))
         || (key.is_inherited() && *key != SettingKey::Judgement(JudgementKey::PreparedBy))
@@ -69,9 +71,11 @@ fn cleared(key: SettingKey) -> Setting {
     }
 }
 
-/// Returns the scopes that apply to `review`; those of the next review of `assessment`, if it is `None`.
+/// Returns the scopes that apply to `review`; those of the next review of `assessment`, if it is
+/// `None`.
 ///
-/// The targets of an imported review go when it is removed. Only reviews that were closed before that keep them.
+/// The targets of an imported review go when it is removed. Only reviews that were closed before
+/// that keep them.
 pub(super) fn setting_scopes(
     control: &ControlState,
     assessment: AssessmentId,
@@ -93,7 +97,8 @@ pub(super) fn setting_scopes(
     reviews.into_iter().rev().map(|(_, id)| Some(id)).chain([None]).collect()
 }
 
-/// Returns the settings in `page` that apply to `review`, or to the next one if it is `None`. `scopes` are its scopes.
+/// Returns the settings in `page` that apply to `review`, or to the next one if it is `None`.
+/// `scopes` are its scopes.
 pub(super) fn effective_settings(
     control: &ControlState,
     page: &SettingsPage,
@@ -152,8 +157,8 @@ pub(super) fn effective_settings(
     out
 }
 
-/// Combines the concurrent `values` of one setting, made in the scope `since`. The first one counts, and differing ones
-/// are conflicts.
+/// Combines the concurrent `values` of one setting, made in the scope `since`. The first one
+/// counts, and differing ones are conflicts.
 ///
 /// Returns `None` if the setting was cleared and there is no conflict.
 fn effective_setting<T: PartialEq>(

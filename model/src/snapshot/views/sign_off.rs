@@ -1,8 +1,9 @@
 //! Checks sign-offs: compares the heads that each finish pins with its own history.
 //!
-//! A signature *holds* if its finish lists exactly the answers that counted. If another result is shown, it still holds, but is
-//! *outdated*. It is *broken* if the finish lists other answers, and *unchecked* while edits, keys or the framework are missing
-//! here. No rule of scoring decides any of this; [`signed_result`](crate::snapshot::signed_result) compares the figures.
+//! A signature *holds* if its finish lists exactly the answers that counted. If another result is
+//! shown, it still holds, but is *outdated*. It is *broken* if the finish lists other answers, and
+//! *unchecked* while edits, keys or the framework are missing here. No rule of scoring decides any
+//! of this; [`signed_result`](crate::snapshot::signed_result) compares the figures.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -38,18 +39,19 @@ pub(super) struct CheckedSignature {
     compared: Option<(Arc<Review>, bool)>,
 }
 
-/// Cache key of a verified signature. A valid signature stays valid until one of its documents is rebuilt, or another
-/// lane becomes readable.
+/// Cache key of a verified signature. A valid signature stays valid until one of its documents is
+/// rebuilt, or another lane becomes readable.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct SignatureCacheKey {
     /// For each stream that the signature depends on, the number of times that it was rebuilt.
     generations: Vec<u64>,
-    /// Revisions of these streams. They are compared only for unchecked or broken signatures, which new edits may still
-    /// make valid.
+    /// Revisions of these streams. They are compared only for unchecked or broken signatures, which
+    /// new edits may still make valid.
     revisions: Vec<u64>,
     /// Members whose lanes can be read here. The signed review is shown with them.
     readable_lanes: BTreeSet<MemberId>,
-    /// The signature doesn't cover free text, but the signed review must not keep any that was erased.
+    /// The signature doesn't cover free text, but the signed review must not keep any that was
+    /// erased.
     free_text: ShownFreeText,
     has_pack: bool,
     /// Number of operations received. Operations from before the signature may arrive late.
@@ -57,8 +59,8 @@ struct SignatureCacheKey {
 }
 
 impl WorkspaceViews {
-    /// Returns the state of `review` as it was shown last, for a signature; `None` if it has no result yet, or inputs
-    /// that can't be read here.
+    /// Returns the state of `review` as it was shown last, for a signature; `None` if it has no
+    /// result yet, or inputs that can't be read here.
     pub fn state_to_sign(&self, review: &Review) -> Option<SignedState> {
         let outcome = review.result.as_ref().filter(|_| !review.sealed)?;
         let folded = self.control().review(review.id)?;
@@ -110,7 +112,8 @@ impl WorkspaceViews {
         out
     }
 
-    /// Checks the state of `finish`, unless `known` is still valid, and compares it with the `current` review.
+    /// Checks the state of `finish`, unless `known` is still valid, and compares it with the
+    /// `current` review.
     fn check_finish(
         &self,
         finish: &FoldedFinish,
@@ -193,7 +196,8 @@ impl WorkspaceViews {
         for (member, listed) in &signed.lanes {
             heads.insert(StreamId::lane(folded.id, *member), listed.clone());
         }
-        // While a newcomer receives the log, this spares computing each signed review after every batch.
+        // While a newcomer receives the log, this spares computing each signed review after every
+        // batch.
         if !cache_key.has_pack
             || heads.iter().any(|(stream, edits)| !self.have_arrived(*stream, edits))
         {
@@ -229,7 +233,8 @@ impl WorkspaceViews {
         })
     }
 
-    /// Compares `finish` with the `review` that these views show. They must have only that operation and its ancestors.
+    /// Compares `finish` with the `review` that these views show. They must have only that
+    /// operation and its ancestors.
     fn compare_signed(&self, review: &Review, finish: &FoldedFinish) -> SignatureStatus {
         let signed = &finish.state;
         if review.inputs.is_none() {

@@ -88,7 +88,8 @@ impl WorkspaceViews {
             device_exit: expired::device_exit(control, self.device),
             sign_offs: BTreeMap::new(),
             removed_reviews: removed_reviews(control),
-            // This is filled in by the replica in the `sync` crate, which knows the keys on this device.
+            // This is filled in by the replica in the `sync` crate, which knows the keys on this
+            // device.
             own_sealed_answers: [].into(),
             reviews,
         };
@@ -170,10 +171,12 @@ fn device_warnings(control: &ControlState, device: DeviceId) -> Vec<Warning> {
     out
 }
 
-/// Returns the control history for display. Of several submissions in a row by the same member, only the last is kept.
+/// Returns the control history for display. Of several submissions in a row by the same member,
+/// only the last is kept.
 ///
-/// A device submits again automatically whenever a submitted answer changes, which would flood the list. The second admission
-/// of a device is left out too: it would read as if the first had failed.
+/// A device submits again automatically whenever a submitted answer changes, which would flood the
+/// list. The second admission of a device is left out too: it would read as if the first had
+/// failed.
 fn history_lines(control: &ControlState) -> Vec<HistoryLine> {
     let mut out: Vec<HistoryLine> = Vec::with_capacity(control.log.len());
     let is_repeated = |it: &HistoryLine| it.reject_reason == Some(RejectReason::AlreadyAdmitted);

@@ -1,5 +1,5 @@
-//! Tests of the snapshot that members are shown. [`Story`] explains the scripts of control operations, and
-//! [`World::answers`] those of answers.
+//! Tests of the snapshot that members are shown. [`Story`] explains the scripts of control
+//! operations, and [`World::answers`] those of answers.
 
 mod closed;
 mod fingerprint;
@@ -34,11 +34,12 @@ use crate::{
     },
 };
 
-/// Ana founds, Fay facilitates, Ben and Cleo answer, Otto watches; `r` is a blind review and `q` an open one.
+/// Ana founds, Fay facilitates, Ben and Cleo answer, Otto watches; `r` is a blind review and `q` an
+/// open one.
 ///
-/// Each line is `LABEL AUTHOR VERB ARGUMENTS`. The label names the operation and what it creates: `x` is the
-/// assessment. `f`, `b` and `o` are invitations. In the last two lines Ben and Cleo give the keys of their lanes in `r`
-/// (`kb`, `kc`) to themselves and to Fay.
+/// Each line is `LABEL AUTHOR VERB ARGUMENTS`. The label names the operation and what it creates:
+/// `x` is the assessment. `f`, `b` and `o` are invitations. In the last two lines Ben and Cleo give
+/// the keys of their lanes in `r` (`kb`, `kc`) to themselves and to Fay.
 const TEAM: &str = "
     g ana founds Acme
     tf ana invites f facilitator
@@ -148,8 +149,9 @@ impl World {
         }
     }
 
-    /// Writes answers. In `ben2/ben r restore=3 joiners=-` the device `ben2` writes into Ben's lane of the review `r`. It
-    /// chooses an option for one question, takes the answer to another back, and has seen all that is in the lane.
+    /// Writes answers. In `ben2/ben r restore=3 joiners=-` the device `ben2` writes into Ben's lane
+    /// of the review `r`. It chooses an option for one question, takes the answer to another back,
+    /// and has seen all that is in the lane.
     fn answers(&mut self, text: &str) -> &mut Self {
         let (payload, who, review, owner) = self.prepare_answers(text);
         self.add_envelope(who, StreamId::lane(review, owner), &payload)
@@ -329,7 +331,8 @@ fn lane_text(workspace: &Workspace, lane: &LaneView) -> String {
     out
 }
 
-/// Describes the review called `label`: lanes by seniority, dossier and result, and the warnings of the workspace.
+/// Describes the review called `label`: lanes by seniority, dossier and result, and the warnings of
+/// the workspace.
 fn review_text(workspace: &Workspace, label: &str) -> String {
     let review: &Review = &workspace.reviews[&review_id(label)];
     let mut lanes: Vec<&LaneView> = review.lanes.values().collect();

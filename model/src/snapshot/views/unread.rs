@@ -1,10 +1,11 @@
 //! Old, finished reviews whose answers stay on disk until they are needed.
 //!
-//! A snapshot lists an *unread* review like any other, with its [summary](crate::snapshot::summary). On first use, its
-//! content and its signatures are computed in views of their own, from the history and the dossier as the snapshot had them.
+//! A snapshot lists an *unread* review like any other, with its
+//! [summary](crate::snapshot::summary). On first use, its content and its signatures are computed
+//! in views of their own, from the history and the dossier as the snapshot had them.
 //!
-//! **Invariant:** an unread review equals the one that these views would compute from all its answers. Only the warnings about
-//! its answers are missing from the snapshot.
+//! **Invariant:** an unread review equals the one that these views would compute from all its
+//! answers. Only the warnings about its answers are missing from the snapshot.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -30,7 +31,8 @@ use crate::{
     snapshot::{Review, ReviewContent, Workspace, signing::SignOff},
 };
 
-/// Number of an assessment's latest reviews that are always read: the current one, and the one that it is compared with.
+/// Number of an assessment's latest reviews that are always read: the current one, and the one that
+/// it is compared with.
 const ALWAYS_READ: usize = 2;
 
 /// Adds the lanes and free text of a review to views that have its history.
@@ -91,7 +93,8 @@ impl WorkspaceViews {
         })
     }
 
-    /// Leaves the reviews `ids` to `loader`. It has to be replaced whenever it would load something else.
+    /// Leaves the reviews `ids` to `loader`. It has to be replaced whenever it would load something
+    /// else.
     pub fn leave_unread(&mut self, ids: BTreeSet<ReviewId>, loader: ReviewLoader) {
         self.unread = UnreadReviews { ids, loader: Some(loader), cache: BTreeMap::new() };
     }
@@ -125,8 +128,8 @@ impl WorkspaceViews {
         self.unread.cache = cache;
     }
 
-    /// Returns whether the summary of the unread `review` can stand in for it, or may still arrive. It can't if it may list
-    /// files of notes that were withdrawn.
+    /// Returns whether the summary of the unread `review` can stand in for it, or may still arrive.
+    /// It can't if it may list files of notes that were withdrawn.
     pub fn has_usable_summary(&self, review: &Review) -> bool {
         let withdraws = |op: &ControlOp| matches!(op, ControlOp::WithdrawFreeText { review: id, .. } if *id == review.id);
         match &review.summary {
@@ -166,7 +169,8 @@ impl Workspace {
     }
 }
 
-/// Returns whether `folded` is finished, all members can read its levels, and there is nothing to warn of.
+/// Returns whether `folded` is finished, all members can read its levels, and there is nothing to
+/// warn of.
 fn is_settled(folded: &FoldedReview) -> bool {
     let is_plain = |it: &FoldedLane| it.alarm.is_none() && it.published_keys.len() >= it.keys.len();
     folded.finish().is_some_and(|it| it.altered_lane.is_none())
@@ -242,7 +246,8 @@ impl FrozenHistory {
 }
 
 impl ReviewSource<'_> {
-    /// Returns the summary of a finished review, without the files that are erased or that the user may not read.
+    /// Returns the summary of a finished review, without the files that are erased or that the user
+    /// may not read.
     pub(super) fn summary(&self, folded: &FoldedReview) -> Option<SignedSummary> {
         let control = self.control;
         let dossier = self.documents.dossier(folded.assessment)?;

@@ -1,4 +1,5 @@
-//! Counts what this program can't read, and finds the reviews that need a newer one. [`crate::snapshot::compatibility`] has the rule.
+//! Counts what this program can't read, and finds the reviews that need a newer one.
+//! [`crate::snapshot::compatibility`] has the rule.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +17,8 @@ impl WorkspaceViews {
         self.unknown_envelopes.insert(envelope, author);
     }
 
-    /// Notes that the bytes with the hash `pack` have arrived, and that this program can't read them.
+    /// Notes that the bytes with the hash `pack` have arrived, and that this program can't read
+    /// them.
     pub fn add_newer_pack(&mut self, pack: FrameworkHash) {
         self.newer_packs.insert(pack);
     }
@@ -40,7 +42,8 @@ impl WorkspaceViews {
         }
     }
 
-    /// Counts the unknown entries of each author and scope. Those of strangers and removed devices don't count.
+    /// Counts the unknown entries of each author and scope. Those of strangers and removed devices
+    /// don't count.
     fn count_unreadable(&self) -> Vec<Unreadable> {
         let control = self.control();
         let mut counts: BTreeMap<(UnreadableScope, MemberId), usize> = BTreeMap::new();

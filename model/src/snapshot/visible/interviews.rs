@@ -1,4 +1,5 @@
-//! Keeps the free text of interviews out of files, and all free text off screens that other people see.
+//! Keeps the free text of interviews out of files, and all free text off screens that other people
+//! see.
 
 use std::{iter, sync::Arc};
 
@@ -29,7 +30,8 @@ pub fn lacks_free_text(value: &AnswerValue) -> bool {
     matches!(value, AnswerValue::Text(text) | AnswerValue::NotApplicable { reason: text } if text.is_empty())
 }
 
-/// Returns the answer as a sheet may repeat it: without the free text of an interview. Returns `None` if no value is left.
+/// Returns the answer as a sheet may repeat it: without the free text of an interview. Returns
+/// `None` if no value is left.
 pub fn for_respondent(version: &AnswerVersion) -> Option<Answer> {
     let mut answer = version.answer.as_deref()?.clone();
     if is_from_interview(version) {
@@ -100,7 +102,8 @@ impl Workspace {
         self.my_role() >= Some(Role::Facilitator)
     }
 
-    /// Returns whether any review has free text that was taken down in an interview, and that `role` reads.
+    /// Returns whether any review has free text that was taken down in an interview, and that
+    /// `role` reads.
     pub fn has_interview_notes_for(&self, role: Role) -> bool {
         role >= Role::Facilitator
             && self.reviews.values().flat_map(|it| it.lanes.values()).any(|lane| {
@@ -109,7 +112,8 @@ impl Workspace {
             })
     }
 
-    /// Takes the free text of all interviews out of the lanes, and drops unclear lines of replies. Results stay as they are.
+    /// Takes the free text of all interviews out of the lanes, and drops unclear lines of replies.
+    /// Results stay as they are.
     #[must_use]
     pub(super) fn without_interview_notes(mut self) -> Self {
         for lane in self.reviews.values_mut().flat_map(|it| Arc::make_mut(it).lanes.values_mut()) {
@@ -127,8 +131,8 @@ impl Workspace {
         self
     }
 
-    /// Takes out everything of an answer that only facilitators and owners read: notes, reasons, open answers and evidence.
-    /// Results stay as they are.
+    /// Takes out everything of an answer that only facilitators and owners read: notes, reasons,
+    /// open answers and evidence. Results stay as they are.
     #[must_use]
     pub fn without_free_text(mut self) -> Self {
         for review in self.reviews.values_mut().map(Arc::make_mut) {

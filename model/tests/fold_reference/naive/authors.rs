@@ -1,12 +1,13 @@
-//! Second implementation of the rules: the author of an operation, with seniority, role and the operations they knew.
+//! Second implementation of the rules: the author of an operation, with seniority, role and the
+//! operations they knew.
 //!
-//! A revocation voids the concurrent operations of its target. This file also finds the *exemptions*:
-//! work that an owner accepted, and submissions that an ending had seen. `control/fold/exemptions.rs` gives the
-//! reasons. An *ending* is a reveal or a finish.
+//! A revocation voids the concurrent operations of its target. This file also finds the
+//! *exemptions*: work that an owner accepted, and submissions that an ending had seen.
+//! `control/fold/exemptions.rs` gives the reasons. An *ending* is a reveal or a finish.
 //!
-//! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
-//! being applied, and a rule returns `None` if it has no effect. A `Device` also identifies the person whose first
-//! device it is.
+//! The history is read repeatedly, and `self.assumed` holds what the previous reading found.
+//! `index` is the operation being applied, and a rule returns `None` if it has no effect. A
+//! `Device` also identifies the person whose first device it is.
 
 use std::collections::BTreeSet;
 
@@ -38,7 +39,8 @@ impl ReferenceFold<'_> {
         present.or_else(former_person)
     }
 
-    /// Returns the person to whom a removed device belonged. They are found by the operation that admitted it.
+    /// Returns the person to whom a removed device belonged. They are found by the operation that
+    /// admitted it.
     fn former_person_of(&self, device: Device) -> Option<PersonIndex> {
         let admission = self.admissions.get(&device)?;
         match &self.entries[admission.by].operation {
@@ -73,16 +75,16 @@ impl ReferenceFold<'_> {
         Some((admission.recovery.is_none(), self.person_of(by)?, admission.order))
     }
 
-    /// Returns whether `one` prevails over `other`. Both are operations with their rank; with the same rank, the
-    /// smaller id decides.
+    /// Returns whether `one` prevails over `other`. Both are operations with their rank; with the
+    /// same rank, the smaller id decides.
     pub(super) fn is_more_senior(&self, one: (Rank, OpIndex), other: (Rank, OpIndex)) -> bool {
         (one.0, self.entries[one.1].id) < (other.0, self.entries[other.1].id)
     }
 
     /// Returns whether `removal`, which removes the person of `device`, also removes the device.
     ///
-    /// The device stays if it was admitted after the removal, or presented a recovery code without the author of the
-    /// removal knowing it.
+    /// The device stays if it was admitted after the removal, or presented a recovery code without
+    /// the author of the removal knowing it.
     pub(super) fn is_removed_with(&self, device: Device, removal: OpIndex) -> bool {
         let admission = self.admissions[&device];
         if admission.recovery.is_some_and(|it| !self.knew(removal, it)) {
@@ -91,7 +93,8 @@ impl ReferenceFold<'_> {
         !self.knew(admission.by, removal)
     }
 
-    /// Returns whether the operation removes the device with `rank` or its person, or lowers their role.
+    /// Returns whether the operation removes the device with `rank` or its person, or lowers their
+    /// role.
     fn takes_rights_from(&self, index: OpIndex, rank: Rank) -> bool {
         let (_, person, order) = rank;
         match &self.entries[index].operation {
@@ -108,8 +111,8 @@ impl ReferenceFold<'_> {
 
     /// Returns the exemptions that this reading found.
     ///
-    /// Accepted work is read before the revocations of its author. A pair is left out if it has that order anyway,
-    /// or if the two would wait for each other.
+    /// Accepted work is read before the revocations of its author. A pair is left out if it has
+    /// that order anyway, or if the two would wait for each other.
     pub(super) fn find_exemptions(&self) -> Exemptions {
         let mut waits_for: BTreeSet<(OpIndex, OpIndex)> = BTreeSet::new();
         let mut revocations: Vec<OpIndex> = self.assumed.revocations.keys().copied().collect();
@@ -149,8 +152,8 @@ impl ReferenceFold<'_> {
 
     /// Returns whether `later` can only be read after `earlier`.
     ///
-    /// An operation is read after its ancestors and after its exemptions; this follows both kinds of link.
-    /// `waits_for` holds the pairs of an operation and another that it waits for.
+    /// An operation is read after its ancestors and after its exemptions; this follows both kinds
+    /// of link. `waits_for` holds the pairs of an operation and another that it waits for.
     fn must_follow(
         &self,
         waits_for: &BTreeSet<(OpIndex, OpIndex)>,
@@ -171,7 +174,8 @@ impl ReferenceFold<'_> {
         }
     }
 
-    /// Returns whether the author of `revocation` knew the operation, or it is work that an owner accepted.
+    /// Returns whether the author of `revocation` knew the operation, or it is work that an owner
+    /// accepted.
     pub(super) fn counts_as_before(&self, revocation: OpIndex, index: OpIndex) -> bool {
         self.knew(revocation, index)
             || self.supports_owner(revocation, index)
@@ -179,8 +183,8 @@ impl ReferenceFold<'_> {
                 && self.assumed.exemptions.waits_for.contains(&(revocation, index)))
     }
 
-    /// Returns whether a non-owner's `revocation` of their own rights would void an invitation or admission that a promotion to
-    /// owner relied on.
+    /// Returns whether a non-owner's `revocation` of their own rights would void an invitation or
+    /// admission that a promotion to owner relied on.
     fn supports_owner(&self, revocation: OpIndex, index: OpIndex) -> bool {
         let entry = &self.entries[index];
         let (_, revoker, _) = self.assumed.revocations[&revocation];
@@ -229,8 +233,8 @@ impl ReferenceFold<'_> {
         }
     }
 
-    /// Returns whether the operation is a lane key or submission that survives the concurrent `removal`: the author of
-    /// an ending had seen the operation, but not the removal.
+    /// Returns whether the operation is a lane key or submission that survives the concurrent
+    /// `removal`: the author of an ending had seen the operation, but not the removal.
     fn is_exempt(&self, index: OpIndex, removal: OpIndex) -> bool {
         let (Operation::LaneKey { review, .. }
         | Operation::Submit { review, .. }
@@ -244,7 +248,8 @@ impl ReferenceFold<'_> {
         self.are_concurrent(index, removal) && self.assumed.exemptions.endings.iter().any(had_seen)
     }
 
-    /// Returns the author with the role that counts; `None` if a revocation took their rights, even a concurrent one.
+    /// Returns the author with the role that counts; `None` if a revocation took their rights, even
+    /// a concurrent one.
     pub(super) fn author(&self, index: OpIndex) -> Option<Author> {
         self.check_author(index).ok()
     }
@@ -318,7 +323,8 @@ impl ReferenceFold<'_> {
         self.person_index(first_device).is_some_and(|it| self.people[it].role >= Role::Respondent)
     }
 
-    /// Returns whether the person can be assigned questions: their role may answer, and they aren't removed.
+    /// Returns whether the person can be assigned questions: their role may answer, and they aren't
+    /// removed.
     pub(super) fn may_be_asked(&self, first_device: Device) -> bool {
         self.may_answer(first_device)
             && self.person_index(first_device).is_some_and(|it| self.people[it].removed.is_none())

@@ -1,4 +1,5 @@
-//! Second implementation of the rules: histories that undo an *ouster*, which is a revocation of an owner or their device.
+//! Second implementation of the rules: histories that undo an *ouster*, which is a revocation of an
+//! owner or their device.
 
 use std::collections::BTreeSet;
 
@@ -90,7 +91,8 @@ impl ReferenceFold<'_> {
                 || !further.any(|it| ouster.targets.contains(&self.entries[*it].by)))
     }
 
-    /// Returns whether a target of `ouster` concurrently revoked their own rights, and so voided what it built on.
+    /// Returns whether a target of `ouster` concurrently revoked their own rights, and so voided
+    /// what it built on.
     fn is_undermined(&self, ouster: &Ouster) -> bool {
         let by = |index: OpIndex| self.entries[index].by;
         let with_effect = |wanted: bool| {

@@ -89,7 +89,8 @@ impl ReferenceFold<'_> {
         Some(())
     }
 
-    /// Signs a finish that the author had seen. Facilitators and owners may sign without being asked.
+    /// Signs a finish that the author had seen. Facilitators and owners may sign without being
+    /// asked.
     pub(super) fn sign(
         &mut self,
         index: OpIndex,
@@ -134,7 +135,8 @@ impl ReferenceFold<'_> {
         Some(())
     }
 
-    /// If `index` is a finish that lost a person or a lane key, takes its list and the published keys from its own past.
+    /// If `index` is a finish that lost a person or a lane key, takes its list and the published
+    /// keys from its own past.
     pub(super) fn keep_listed(&mut self, index: OpIndex) -> Option<()> {
         let entries = self.entries;
         let Operation::Finish { review, listed, .. } = &entries[index].operation else {

@@ -6,7 +6,8 @@ use super::{Author, ReferenceFold, authors::Denial};
 use crate::history::{DEVICES, Device, OpIndex};
 
 impl ReferenceFold<'_> {
-    /// Withdraws a text. Below owner, that holds only if the author wrote it, or recorded it for `whose`.
+    /// Withdraws a text. Below owner, that holds only if the author wrote it, or recorded it for
+    /// `whose`.
     pub(super) fn withdraw_free_text(
         &mut self,
         index: OpIndex,

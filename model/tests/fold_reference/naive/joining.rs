@@ -1,8 +1,8 @@
 //! Second implementation of the rules: invitations, and the people and devices that they admit.
 //!
-//! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
-//! being applied, and a rule returns `None` if it has no effect. A `Device` also identifies the person whose first
-//! device it is.
+//! The history is read repeatedly, and `self.assumed` holds what the previous reading found.
+//! `index` is the operation being applied, and a rule returns `None` if it has no effect. A
+//! `Device` also identifies the person whose first device it is.
 
 use muster_model::control::op::Role;
 
@@ -111,7 +111,8 @@ impl ReferenceFold<'_> {
         ticket: TicketNumber,
     ) -> Option<()> {
         let invitation = self.ticket_for(index, ticket, device)?;
-        // An author who could make a new invitation may also admit with a revoked, used or expired one.
+        // An author who could make a new invitation may also admit with a revoked, used or expired
+        // one.
         self.may_decide(author, invitation.member, invitation.role)?;
         if let Some(member) = invitation.member {
             let is_promoted = self.assumed.revocations.keys().any(|it| {
@@ -191,8 +192,9 @@ matches!(self.entries[*it].operation, Operation::SetRole(who, role, _) if who ==
         self.admissions.insert(device, Admission { by: index, order, recovery: None });
     }
 
-    /// Returns `None` if the author may not decide on an invitation. An owner decides on all of them, each member on
-    /// those for their own devices, and a facilitator on those for respondents and observers who are new or guests.
+    /// Returns `None` if the author may not decide on an invitation. An owner decides on all of
+    /// them, each member on those for their own devices, and a facilitator on those for respondents
+    /// and observers who are new or guests.
     fn may_decide(&self, author: Author, member: Option<Device>, invited_role: Role) -> Option<()> {
         let may = match author.role {
             Role::Owner => true,
@@ -208,7 +210,8 @@ matches!(self.entries[*it].operation, Operation::SetRole(who, role, _) if who ==
         self.people.iter().any(|it| it.first_device == person && it.is_guest)
     }
 
-    /// Returns whether devices may wait with `ticket`. A revoked one serves only a new person or a current guest.
+    /// Returns whether devices may wait with `ticket`. A revoked one serves only a new person or a
+    /// current guest.
     pub(super) fn takes_requests(&self, ticket: &Ticket) -> bool {
         let is_current_guest = |person| {
             self.people
@@ -218,7 +221,8 @@ matches!(self.entries[*it].operation, Operation::SetRole(who, role, _) if who ==
         ticket.revoked_by.is_none() || ticket.member.is_none_or(is_current_guest)
     }
 
-    /// Revokes a ticket. Sets `exceeded` if a device had joined with it without the author of the operation knowing.
+    /// Revokes a ticket. Sets `exceeded` if a device had joined with it without the author of the
+    /// operation knowing.
     pub(super) fn revoke_ticket(&mut self, index: OpIndex, ticket: TicketNumber) {
         let known = &self.causal_pasts[index];
         if let Some(invitation) = self.tickets.get_mut(&ticket) {

@@ -1,7 +1,7 @@
 //! Second implementation of the rules: the recovery code, and the marks of devices.
 //!
-//! `index` is the operation being applied, and a rule returns `None` if it has no effect. A `Device` also identifies
-//! the person whose first device it is.
+//! `index` is the operation being applied, and a rule returns `None` if it has no effect. A
+//! `Device` also identifies the person whose first device it is.
 
 use std::collections::BTreeSet;
 
@@ -33,9 +33,9 @@ pub(super) fn disputed_recoveries(
 }
 
 impl ReferenceFold<'_> {
-    /// Admits a device that presents a recovery code, and makes its person an owner. A new device becomes one of
-    /// `owner`, who must be or have been an owner; a known one stays with its person. A new device that names itself
-    /// takes over as a new owner.
+    /// Admits a device that presents a recovery code, and makes its person an owner. A new device
+    /// becomes one of `owner`, who must be or have been an owner; a known one stays with its
+    /// person. A new device that names itself takes over as a new owner.
     pub(super) fn recover(
         &mut self,
         index: OpIndex,
@@ -107,7 +107,8 @@ impl ReferenceFold<'_> {
         suspended.map(|(index, _)| *index).collect()
     }
 
-    /// Returns the recovery to release next. Of several, it is the one that most people knew before any other.
+    /// Returns the recovery to release next. Of several, it is the one that most people knew before
+    /// any other.
     pub(super) fn next_released(&self) -> Option<OpIndex> {
         let suspended = self.still_suspended();
         let witnesses = |recovery: OpIndex| {

@@ -1,11 +1,11 @@
 //! Second implementation of the rules: assessments, reviews, submissions and endings.
 //!
-//! A `HeadSet` is a set of edits of a lane, as bits, so `|` unites two sets. An ending names the edits that should
-//! count in each lane, but can't leave out submitted ones.
+//! A `HeadSet` is a set of edits of a lane, as bits, so `|` unites two sets. An ending names the
+//! edits that should count in each lane, but can't leave out submitted ones.
 //!
-//! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
-//! being applied, and a rule returns `None` if it has no effect. A `Device` also identifies the person whose first
-//! device it is.
+//! The history is read repeatedly, and `self.assumed` holds what the previous reading found.
+//! `index` is the operation being applied, and a rule returns `None` if it has no effect. A
+//! `Device` also identifies the person whose first device it is.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -107,8 +107,8 @@ impl ReferenceFold<'_> {
         Some(())
     }
 
-    /// Announces the key of a person's answers. Only the person may introduce a new key; others may pass on one
-    /// that is known.
+    /// Announces the key of a person's answers. Only the person may introduce a new key; others may
+    /// pass on one that is known.
     fn hand_out_key(&mut self, index: OpIndex, me: Device, operation: Operation) -> Option<()> {
         let Operation::LaneKey { review, whose, key, openly } = operation else { return None };
         let may_introduce = whose == me && self.may_answer(whose) && self.may_change(review, index);
@@ -128,8 +128,8 @@ impl ReferenceFold<'_> {
         }
         if !is_known {
             lane.keys.push(key);
-            // The removal ended the member's assignment, because no lane key was known then. The key shows that they
-            // had begun to answer, so the assignment is restored.
+            // The removal ended the member's assignment, because no lane key was known then. The
+            // key shows that they had begun to answer, so the assignment is restored.
             if is_removed && review.assigned_before_removal.remove(&whose) {
                 review.assigned.insert(whose);
             }
@@ -265,7 +265,8 @@ impl ReferenceFold<'_> {
         Some(())
     }
 
-    /// Gives a returning member the assignments and answers back that they had before their removal.
+    /// Gives a returning member the assignments and answers back that they had before their
+    /// removal.
     pub(super) fn ask_again(&mut self, member: Device) {
         for review in self.reviews.values_mut().filter(|it| it.is_open()) {
             review.excluded.retain(|&(_, person)| person != member);
@@ -276,8 +277,9 @@ impl ReferenceFold<'_> {
     }
 }
 
-/// Returns the submitted edits of a lane, if only the operations in `seen` are known. Each submission replaces those
-/// that its author had seen; one that keeps earlier submissions replaces only those from the same device.
+/// Returns the submitted edits of a lane, if only the operations in `seen` are known. Each
+/// submission replaces those that its author had seen; one that keeps earlier submissions replaces
+/// only those from the same device.
 pub(super) fn submitted_at(
     entries: &[HistoryEntry],
     causal_pasts: &[BTreeSet<OpIndex>],
@@ -301,8 +303,8 @@ pub(super) fn submitted_at(
     latest.map(|&&(_, heads)| heads).reduce(|all, heads| all | heads)
 }
 
-/// Returns the edits that count. They are those that an ending names, if these include all submitted ones;
-/// else the submitted ones.
+/// Returns the edits that count. They are those that an ending names, if these include all
+/// submitted ones; else the submitted ones.
 fn counted_edits(submitted: Option<HeadSet>, named: Option<HeadSet>) -> Option<HeadSet> {
     match (submitted, named) {
         (None, named) => named,

@@ -1,8 +1,8 @@
 //! Second implementation of the rules: changed roles, removals and revoked devices.
 //!
-//! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
-//! being applied, and a rule returns `None` if it has no effect. A `Device` also identifies the person whose first
-//! device it is.
+//! The history is read repeatedly, and `self.assumed` holds what the previous reading found.
+//! `index` is the operation being applied, and a rule returns `None` if it has no effect. A
+//! `Device` also identifies the person whose first device it is.
 
 use std::collections::BTreeSet;
 
@@ -72,8 +72,8 @@ impl ReferenceFold<'_> {
 
     /// Records the revocation, so that the next reading assumes it.
     ///
-    /// Returns `None` unless this reading assumes it already: a revocation only takes effect in a reading that has also
-    /// voided the concurrent operations of its target.
+    /// Returns `None` unless this reading assumes it already: a revocation only takes effect in a
+    /// reading that has also voided the concurrent operations of its target.
     fn record_revocation(&mut self, index: OpIndex) -> Option<()> {
         let rank = self.rank(index)?;
         self.effective_revocations.insert(index, rank);

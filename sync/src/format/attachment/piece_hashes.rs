@@ -1,5 +1,5 @@
-//! Size of a sealed file and the BLAKE3 chaining values of its pieces. Together they give its id, so that every piece
-//! can be verified on its own.
+//! Size of a sealed file and the BLAKE3 chaining values of its pieces. Together they give its id,
+//! so that every piece can be verified on its own.
 
 use blake3::{
     Hasher,
@@ -7,8 +7,8 @@ use blake3::{
 };
 use muster_base::ids::FileId;
 
-/// Length of a piece in bytes; the last may be shorter. It is a power-of-two number of BLAKE3 chunks, so each piece is
-/// a subtree of the file's hash tree.
+/// Length of a piece in bytes; the last may be shorter. It is a power-of-two number of BLAKE3
+/// chunks, so each piece is a subtree of the file's hash tree.
 pub const PIECE_LENGTH: usize = 64 * 1024;
 /// Most pieces of a file: 25 MiB, sealed.
 pub const MAX_PIECES: usize = 402;
@@ -25,7 +25,8 @@ pub struct PieceHashes {
 }
 
 impl PieceHashes {
-    /// Computes the id and the piece hashes of an encrypted file; `None` if it is empty or too long.
+    /// Computes the id and the piece hashes of an encrypted file; `None` if it is empty or too
+    /// long.
     pub fn from_sealed(sealed: &[u8]) -> Option<(FileId, Self)> {
         let len = u64::try_from(sealed.len()).ok()?;
         let count = count_pieces(len)?;
@@ -117,7 +118,8 @@ fn subtree_hash(hashes: &[[u8; 32]]) -> Option<[u8; 32]> {
     }
 }
 
-/// Splits as BLAKE3 does: the left side holds the largest power of two that leaves something for the right.
+/// Splits as BLAKE3 does: the left side holds the largest power of two that leaves something for
+/// the right.
 fn split_tree(hashes: &[ChainingValue]) -> Option<(&[ChainingValue], &[ChainingValue])> {
     let left = hashes.len().checked_sub(1).filter(|it| *it > 0)?.checked_ilog2()?;
     hashes.split_at_checked(1_usize.checked_shl(left)?)

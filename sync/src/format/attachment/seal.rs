@@ -1,8 +1,8 @@
-//! Encryption of attached files in pieces of 64 KiB. Each nonce holds the piece's number and whether it is the last, so
-//! that pieces can't be reordered or cut off unnoticed.
+//! Encryption of attached files in pieces of 64 KiB. Each nonce holds the piece's number and
+//! whether it is the last, so that pieces can't be reordered or cut off unnoticed.
 //!
-//! The plaintext begins with its length and is padded with zeros to a multiple of 4 KiB, so that the ciphertext hides
-//! the exact length. A key encrypts one file only.
+//! The plaintext begins with its length and is padded with zeros to a multiple of 4 KiB, so that
+//! the ciphertext hides the exact length. A key encrypts one file only.
 
 use muster_scoring::answer::evidence::MAX_FILE;
 
@@ -42,7 +42,8 @@ pub fn seal_file(plain: &[u8], key: &ContentKey) -> Result<Vec<u8>, FileError> {
     Ok(out)
 }
 
-/// Decrypts the file that `piece_hashes` describes. `read` returns the encrypted piece with the given number.
+/// Decrypts the file that `piece_hashes` describes. `read` returns the encrypted piece with the
+/// given number.
 pub fn open_file(
     piece_hashes: &PieceHashes,
     key: &ContentKey,
@@ -66,7 +67,8 @@ pub fn open_file(
     Ok(plain.to_vec())
 }
 
-/// Returns the nonce of piece `n`: its number and `mark`, which is 1 for the last piece and 0 for all others.
+/// Returns the nonce of piece `n`: its number and `mark`, which is 1 for the last piece and 0 for
+/// all others.
 fn piece_nonce(n: u64, mark: u8) -> [u8; 24] {
     let mut out = [0; 24];
     let parts = n.to_le_bytes().into_iter().chain([mark]);

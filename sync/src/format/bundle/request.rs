@@ -1,12 +1,13 @@
-//! Request files, which carry a join request to a member: by a connection, through a folder or by hand.
+//! Request files, which carry a join request to a member: by a connection, through a folder or by
+//! hand.
 //!
 //! ```text
 //! bytes  = "MUSTERREQUEST" | ver:1 | workspace:32 | length of sealed:2 | sealed | bundle with a reply, or nothing
 //! sealed = nonce:24 | XChaCha20-Poly1305(join request, aad = workspace)
 //! ```
 //!
-//! The key is derived from the id of the invitation. The ticket's holder and the members know it, outsiders don't. The
-//! request inside proves that its author holds the ticket and the device.
+//! The key is derived from the id of the invitation. The ticket's holder and the members know it,
+//! outsiders don't. The request inside proves that its author holds the ticket and the device.
 
 use muster_base::ids::{InviteId, WorkspaceId};
 

@@ -205,8 +205,8 @@ proptest! {
         let mut altered = bundle_for_ana();
         let at = flip.index(altered.len());
         altered[at] ^= 0x40;
-        // Age adds a random, unused entry to its header. A change there may go unnoticed, but the records must stay
-        // intact.
+        // Age adds a random, unused entry to its header. A change there may go unnoticed, but the
+        // records must stay intact.
         if let Ok(opened) = open_as(&altered, &ana()) {
             prop_assert_eq!(opened.records, records());
         }

@@ -1,4 +1,5 @@
-//! Byte layout of a record: framing, header fields and padding. The format is described in `envelope.rs`.
+//! Byte layout of a record: framing, header fields and padding. The format is described in
+//! `envelope.rs`.
 
 use muster_base::ids::{DeviceId, EnvelopeId, KeyId, StreamId};
 use muster_model::snapshot::warning::EnvelopeFlaw;
@@ -130,7 +131,8 @@ pub(super) fn write_header(header: &EnvelopeHeader) -> Vec<u8> {
     parts.concat()
 }
 
-/// Appends `0x80` and zeros up to a multiple of [`PADDING_BLOCK`]; `None` if the payload is too long.
+/// Appends `0x80` and zeros up to a multiple of [`PADDING_BLOCK`]; `None` if the payload is too
+/// long.
 pub(super) fn add_padding(payload: &[u8]) -> Option<Vec<u8>> {
     if payload.len() > MAX_PAYLOAD {
         return None;

@@ -1,8 +1,8 @@
 //! Compression of the payloads of lanes, dossiers and packs, with raw DEFLATE.
 //!
-//! **Invariant:** a payload never unpacks to more than [`MAX_RATIO`] times its length, nor to more than an envelope can
-//! hold. So the storage quota also bounds the memory that one author can take. The writer appends zeros to a payload
-//! that would be too short.
+//! **Invariant:** a payload never unpacks to more than [`MAX_RATIO`] times its length, nor to more
+//! than an envelope can hold. So the storage quota also bounds the memory that one author can take.
+//! The writer appends zeros to a payload that would be too short.
 
 use std::io::Read as _;
 
@@ -16,7 +16,8 @@ use super::MAX_PAYLOAD;
 /// Most unpacked bytes for each byte of a payload.
 const MAX_RATIO: usize = 16;
 
-/// Returns the payload that holds `content`. Content above [`MAX_PAYLOAD`] bytes can't be unpacked again.
+/// Returns the payload that holds `content`. Content above [`MAX_PAYLOAD`] bytes can't be unpacked
+/// again.
 pub(crate) fn compress(content: &[u8]) -> Vec<u8> {
     let mut payload = Vec::new();
     let read = DeflateEncoder::new(content, Compression::default()).read_to_end(&mut payload);

@@ -1,4 +1,5 @@
-//! The stored form of a [`Draft`]. It is kept among the [unsent edits](super::unsent), and never put into an envelope.
+//! The stored form of a [`Draft`]. It is kept among the [unsent edits](super::unsent), and never
+//! put into an envelope.
 
 use muster_base::{
     ids::{EditId, NodeId, ReviewId, StreamId},
@@ -13,7 +14,8 @@ use crate::format::keys::identity::Identity;
 /// The stream in the header of such a record. Those of documents are hashes.
 const DRAFTS: StreamId = StreamId::from_bytes([0xdd; 16]);
 
-/// A draft, or the statement that earlier ones are gone. The search through a damaged log finds deleted records too.
+/// A draft, or the statement that earlier ones are gone. The search through a damaged log finds
+/// deleted records too.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct DraftRecord {
     pub(crate) review: ReviewId,

@@ -4,8 +4,8 @@
 //! payload = DEFLATE(postcard([ follows_previous: bool, bytes ]))
 //! ```
 //!
-//! An edit begins with the ids of its parents, which don't compress. If its only parent is the edit before it in the
-//! list, `follows_previous` is set and that beginning is left out.
+//! An edit begins with the ids of its parents, which don't compress. If its only parent is the edit
+//! before it in the list, `follows_previous` is set and that beginning is left out.
 
 use muster_base::{
     encoding::to_postcard,
@@ -38,8 +38,8 @@ fn parent_prefix(parent: EditId) -> Vec<u8> {
     to_postcard([parent].as_slice())
 }
 
-/// Returns the payload with `edits`, which `author` wrote in `stream`. It can be read if there are at most
-/// [`MAX_EDITS`], and they would fit into an envelope without compression.
+/// Returns the payload with `edits`, which `author` wrote in `stream`. It can be read if there are
+/// at most [`MAX_EDITS`], and they would fit into an envelope without compression.
 pub fn encode(stream: StreamId, author: DeviceId, edits: &[&[u8]]) -> Vec<u8> {
     let mut list = Vec::new();
     let mut previous = None;
@@ -51,7 +51,8 @@ pub fn encode(stream: StreamId, author: DeviceId, edits: &[&[u8]]) -> Vec<u8> {
     compress(&to_postcard(&list))
 }
 
-/// Returns the changes in the `payload` of `envelope`. An invalid payload gives one change that is unreadable.
+/// Returns the changes in the `payload` of `envelope`. An invalid payload gives one change that is
+/// unreadable.
 pub(crate) fn decode(envelope: &VerifiedEnvelope, payload: &[u8]) -> Vec<DocumentChange> {
     let EnvelopeHeader { author, stream, key, .. } = *envelope.header();
     let read =

@@ -1,7 +1,8 @@
 //! The stored form of an *unsent edit*: one that is on this device's disk, and in no envelope yet.
 //!
-//! It has the layout of a record, so that the search through a damaged log finds it too. It is encrypted under the local
-//! key, and signed for [`NO_WORKSPACE`], so no replica takes it for an envelope.
+//! It has the layout of a record, so that the search through a damaged log finds it too. It is
+//! encrypted under the local key, and signed for [`NO_WORKSPACE`], so no replica takes it for an
+//! envelope.
 
 use muster_base::{
     encoding::to_postcard,
@@ -27,14 +28,16 @@ use crate::format::{
 /// An id that no workspace has, because theirs are hashes.
 const NO_WORKSPACE: WorkspaceId = WorkspaceId::from_bytes([0xff; 32]);
 
-/// An edit with all that is needed to put it into an envelope, whatever happens to the control history meanwhile.
+/// An edit with all that is needed to put it into an envelope, whatever happens to the control
+/// history meanwhile.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct EditToSend {
     /// The review whose lane it changes; `None` for a dossier.
     pub(crate) review: Option<ReviewId>,
     /// The invitation from which the author's keys derive, if the author is a stand-in device.
     pub(crate) guest_invite: Option<InviteId>,
-    /// The key that was current when it was written. It is used if the author can't get a newer one.
+    /// The key that was current when it was written. It is used if the author can't get a newer
+    /// one.
     pub(crate) key: [u8; 32],
     pub(crate) at: Timestamp,
     #[serde(with = "serde_bytes")]

@@ -1,6 +1,7 @@
 //! Identity of this device in one workspace: a seed, and every key derived from it.
 //!
-//! **Invariant:** two workspaces share no key, so that a device can't be recognised across workspaces.
+//! **Invariant:** two workspaces share no key, so that a device can't be recognised across
+//! workspaces.
 
 use std::fmt;
 
@@ -61,7 +62,8 @@ impl Signer {
         DeviceId::from_bytes(self.0.verifying_key().to_bytes())
     }
 
-    /// Signs `digest`. It must come from a BLAKE3 context of its own, so that no signature is valid for two purposes.
+    /// Signs `digest`. It must come from a BLAKE3 context of its own, so that no signature is valid
+    /// for two purposes.
     pub fn sign_digest(&self, digest: &[u8; 32]) -> [u8; 64] {
         self.0.sign(digest).to_bytes()
     }
@@ -73,8 +75,8 @@ impl fmt::Debug for Signer {
     }
 }
 
-/// Returns whether `device` made `signature` over `digest`. Verification is strict: weak keys and malleable signatures
-/// are rejected.
+/// Returns whether `device` made `signature` over `digest`. Verification is strict: weak keys and
+/// malleable signatures are rejected.
 pub fn is_valid_signature(device: &DeviceId, digest: &[u8; 32], signature: &[u8; 64]) -> bool {
     VerifyingKey::from_bytes(device.as_bytes())
         .is_ok_and(|key| key.verify_strict(digest, &Signature::from_bytes(signature)).is_ok())
@@ -98,11 +100,11 @@ impl Identity {
         Self { seed, signer, age, guest_invite: None }
     }
 
-    /// Derives the identity of a stand-in device, with which this device signs a guest's answers. It is derived
-    /// again when needed, never stored.
+    /// Derives the identity of a stand-in device, with which this device signs a guest's answers.
+    /// It is derived again when needed, never stored.
     ///
-    /// `invite` is the invitation that admits it. That id is random, so a restored backup or a cloned machine never
-    /// derives the same stand-in for another guest.
+    /// `invite` is the invitation that admits it. That id is random, so a restored backup or a
+    /// cloned machine never derives the same stand-in for another guest.
     pub(crate) fn for_guest(&self, invite: InviteId) -> Self {
         let seed = derive_secret(&self.seed, &format!("guest {invite}"));
         Self { guest_invite: Some(invite), ..Self::from_seed(*seed) }
@@ -158,7 +160,8 @@ impl Identity {
         &self.age
     }
 
-    /// Returns the key for data that stays on this device: caches, local values and marks of verified records.
+    /// Returns the key for data that stays on this device: caches, local values and marks of
+    /// verified records.
     pub fn local_key(&self) -> LocalKey {
         LocalKey::from_bytes(*derive_secret(&self.seed, "local"))
     }

@@ -1,4 +1,5 @@
-//! The form in which a *personal key* travels: the key of one member's notes, or of their levels in one review.
+//! The form in which a *personal key* travels: the key of one member's notes, or of their levels in
+//! one review.
 
 use muster_base::{
     encoding::to_postcard,
@@ -24,8 +25,8 @@ impl Personal {
     }
 }
 
-/// The purpose of a personal key. Only a holder of the key can make its label; otherwise a member could call any key
-/// their own, and would be sent a copy.
+/// The purpose of a personal key. Only a holder of the key can make its label; otherwise a member
+/// could call any key their own, and would be sent a copy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeyLabel {
     pub key: KeyId,
@@ -47,7 +48,8 @@ impl KeyLabel {
     }
 }
 
-/// Content of an [`EnvelopeKind::PersonalKey`](crate::format::envelope::EnvelopeKind::PersonalKey) envelope.
+/// Content of an [`EnvelopeKind::PersonalKey`](crate::format::envelope::EnvelopeKind::PersonalKey)
+/// envelope.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PersonalKeyPayload {
     pub label: KeyLabel,

@@ -66,7 +66,8 @@ fn a_recipient_that_would_reveal_the_key_is_rejected() {
 
 #[test]
 fn the_list_of_weak_points_is_correct() {
-    // Age refuses each of them with a panic; that is how we know that the list holds no typing error.
+    // Age refuses each of them with a panic; that is how we know that the list holds no typing
+    // error.
     let previous_hook = std::panic::take_hook();
     std::panic::set_hook(Box::new(|_| {}));
     let panics = LOW_ORDER.map(|weak_point| {

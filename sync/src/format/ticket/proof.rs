@@ -1,10 +1,10 @@
 //! Proof that a joining device has a ticket, and that its user chose the name that others will see.
 //!
-//! It consists of two signatures, by the ticket's key and by the device's. A proof with the recovery code is made
-//! likewise.
+//! It consists of two signatures, by the ticket's key and by the device's. A proof with the
+//! recovery code is made likewise.
 //!
-//! The id of an invitation is the public key of its ticket, just as the id of a device is its public key. Therefore the
-//! functions that sign and verify for devices serve for tickets too.
+//! The id of an invitation is the public key of its ticket, just as the id of a device is its
+//! public key. Therefore the functions that sign and verify for devices serve for tickets too.
 
 use muster_base::{
     encoding::to_postcard,
@@ -17,7 +17,8 @@ use muster_model::control::{
 
 use crate::format::{crypto_provider::CryptoProvider, keys::identity::Signer};
 
-/// Purpose of a proof. Each is signed in a context of its own, so that no proof can be used for another purpose.
+/// Purpose of a proof. Each is signed in a context of its own, so that no proof can be used for
+/// another purpose.
 #[derive(Debug, Clone, Copy)]
 pub enum ProofPurpose<'a> {
     /// Joining with a ticket, under this name.
@@ -30,7 +31,8 @@ pub enum ProofPurpose<'a> {
     Reply(&'a ReplyClaim),
 }
 
-/// Proves possession of the ticket or recovery code whose key is `code_key`, by the device of `card`.
+/// Proves possession of the ticket or recovery code whose key is `code_key`, by the device of
+/// `card`.
 pub fn prove_with_key(
     workspace: WorkspaceId,
     code_key: &Signer,

@@ -23,7 +23,8 @@ pub struct Questionnaire {
     pub due: Option<Date>,
     pub framework: FrameworkHash,
     pub pack: PackSource,
-    /// One bit for each question of the framework, the lowest first. It is set if the question is asked.
+    /// One bit for each question of the framework, the lowest first. It is set if the question is
+    /// asked.
     pub asked: Vec<u8>,
     /// The first device of a known person, from which their member id derives.
     pub first_device: Option<DeviceId>,

@@ -145,7 +145,8 @@ fn a_ticket_is_not_printed_by_accident() {
 
 const OWNER: MemberId = MemberId::from_bytes([5; 16]);
 
-/// Whether `proof` shows that the device of `card` holds the ticket of `invite` and comes as `name`.
+/// Whether `proof` shows that the device of `card` holds the ticket of `invite` and comes as
+/// `name`.
 fn is_valid_proof(invite: InviteId, card: &DeviceCard, name: &str, proof: &[u8]) -> bool {
     let claim = JoinClaim { invite: &invite, card, claimant: Claimant::Invited(name), proof };
     verify_claim(&SystemCrypto, ticket().workspace, &claim)

@@ -8,7 +8,8 @@ use crate::{
 };
 
 impl NodeActor {
-    /// Imports a bundle, or previews the import. A device that is joining takes only one that admits it.
+    /// Imports a bundle, or previews the import. A device that is joining takes only one that
+    /// admits it.
     pub(in crate::node) fn import_bundle(
         &mut self,
         bytes: &[u8],
@@ -18,7 +19,8 @@ impl NodeActor {
         let (BundleCover { workspace, .. }, _locked) = BundleCover::parse_cover(bytes)?;
         let open = self.open_workspace(workspace)?;
         let opened = match open.replica.open_bundle(bytes, passphrase) {
-            // A removed device can't decrypt the bundle, but a separate notice in it tells the device of its removal.
+            // A removed device can't decrypt the bundle, but a separate notice in it tells the
+            // device of its removal.
             Err(BundleError::NotForUs) if open.note_removal(bytes) => {
                 return Err(BundleError::DeviceRemoved.into());
             }
@@ -43,8 +45,8 @@ impl NodeActor {
             BundleImportMode::Apply => {
                 let mut summary = open.write(|it| Ok(it.import_records(&opened.records)?))?;
 
-                // The imported answers are processed first: whether one refers to a file decides which quota applies to
-                // it.
+                // The imported answers are processed first: whether one refers to a file decides
+                // which quota applies to it.
                 open.process_changes();
                 open.files.import_files(&opened.files, &mut summary)?;
                 if let Some(receipt) = &opened.receipt {

@@ -1,4 +1,5 @@
-//! Commands that need more than one call on an open workspace. [`NodeHandle`](crate::node::NodeHandle) documents them.
+//! Commands that need more than one call on an open workspace.
+//! [`NodeHandle`](crate::node::NodeHandle) documents them.
 
 use muster_base::{ids::WorkspaceId, names::is_same_name};
 use muster_model::{
@@ -29,7 +30,8 @@ use crate::{
 };
 
 impl NodeActor {
-    /// Returns a workspace, after reading its log if necessary. If it fails to open, the error gives the reason.
+    /// Returns a workspace, after reading its log if necessary. If it fails to open, the error
+    /// gives the reason.
     pub(in crate::node) fn open_workspace(
         &mut self,
         id: WorkspaceId,
@@ -111,8 +113,8 @@ impl NodeActor {
         Ok(Committed { envelopes, recovery_code: open.replica.take_new_recovery_code() })
     }
 
-    /// Refuses `name` if another workspace on this device has it. `renamed` is the workspace that gets the name; `None`
-    /// for a new one.
+    /// Refuses `name` if another workspace on this device has it. `renamed` is the workspace that
+    /// gets the name; `None` for a new one.
     fn check_workspace_name(
         &mut self,
         renamed: Option<WorkspaceId>,

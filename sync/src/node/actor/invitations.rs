@@ -53,8 +53,9 @@ impl NodeActor {
         open.follow_ticket(ticket)
     }
 
-    /// Refuses a ticket to a workspace that this device is or was in, and an expired one that it didn't open in time.
-    /// Also refuses one for another person than the device has asked to join as.
+    /// Refuses a ticket to a workspace that this device is or was in, and an expired one that it
+    /// didn't open in time. Also refuses one for another person than the device has asked to join
+    /// as.
     fn check_ticket(&self, ticket: &Ticket, name: &str) -> Result<(), CommandError> {
         if let Some(open) = self.open_workspaces.get(&ticket.workspace) {
             match open.replica.pending_sitting() {
@@ -77,8 +78,8 @@ impl NodeActor {
         }
     }
 
-    /// Handles a request file, and packs a bundle for its device once that is admitted. Handling the same file again gives
-    /// the same answer.
+    /// Handles a request file, and packs a bundle for its device once that is admitted. Handling
+    /// the same file again gives the same answer.
     pub(in crate::node) fn answer_request_file(
         &mut self,
         bytes: &[u8],

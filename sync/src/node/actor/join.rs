@@ -1,8 +1,9 @@
 //! Joining a member's device with the recovery code, and creating a joined workspace.
 //!
-//! The new device keeps its keys in the *joining folder* of the data directory, and sends its request in a background task.
-//! If it is admitted, the reply carries the *genesis*, the first envelope of the workspace. The device creates the workspace
-//! from it, and fetches the rest by a normal sync.
+//! The new device keeps its keys in the *joining folder* of the data directory, and sends its
+//! request in a background task. If it is admitted, the reply carries the *genesis*, the first
+//! envelope of the workspace. The device creates the workspace from it, and fetches the rest by a
+//! normal sync.
 
 use std::{collections::btree_map::Entry, fs, path::PathBuf, time::Duration};
 
@@ -55,7 +56,8 @@ pub(in crate::node) struct JoinOutcome {
 }
 
 impl NodeActor {
-    /// Sends the request of `attempt` in a background task. [`Self::finish_join`] handles the answer.
+    /// Sends the request of `attempt` in a background task. [`Self::finish_join`] handles the
+    /// answer.
     pub(super) fn send_attempt(
         &mut self,
         attempt: JoinAttempt,
@@ -72,10 +74,11 @@ impl NodeActor {
         });
     }
 
-    /// Returns this device's identity for joining with `ticket`. It is saved in the joining folder, so that every
-    /// attempt with that ticket uses the same one.
+    /// Returns this device's identity for joining with `ticket`. It is saved in the joining folder,
+    /// so that every attempt with that ticket uses the same one.
     pub(super) fn joining_identity(&self, ticket: &Ticket) -> Result<Identity, CommandError> {
-        // The workspace exists if an earlier attempt was admitted, but interrupted before the content arrived.
+        // The workspace exists if an earlier attempt was admitted, but interrupted before the
+        // content arrived.
         if let Some(open) = self.open_workspaces.get(&ticket.workspace) {
             return Ok(open.replica.identity().clone());
         }
@@ -96,8 +99,8 @@ impl NodeActor {
         self.context.options.data_dir.join("joining")
     }
 
-    /// Returns the files in the joining folder whose identity now belongs to an open workspace. These keys have no
-    /// passphrase, and an interrupted join may leave them behind.
+    /// Returns the files in the joining folder whose identity now belongs to an open workspace.
+    /// These keys have no passphrase, and an interrupted join may leave them behind.
     pub(super) fn used_joining_files(&self) -> Vec<(WorkspaceId, PathBuf)> {
         let Ok(entries) = fs::read_dir(self.joining_folder()) else { return Vec::new() };
         let mut files = Vec::new();
@@ -146,8 +149,8 @@ impl NodeActor {
         self.tasks.spawn(async move { net.close(net::MAX_ROUND_TRIP).await });
     }
 
-    /// Checks that `genesis` is the first envelope of the ticket's workspace, and creates that workspace on this
-    /// device.
+    /// Checks that `genesis` is the first envelope of the ticket's workspace, and creates that
+    /// workspace on this device.
     fn verify_and_create(
         &mut self,
         attempt: &JoinAttempt,
@@ -197,7 +200,8 @@ impl NodeActor {
         ticket.hosts.iter().try_for_each(|host| open.add_address(host.clone()))
     }
 
-    /// Hands `net` over to the workspace that was just joined, and dials the ticket's hosts to fetch its content.
+    /// Hands `net` over to the workspace that was just joined, and dials the ticket's hosts to
+    /// fetch its content.
     fn connect_joined(
         &mut self,
         attempt: &JoinAttempt,
@@ -208,8 +212,8 @@ impl NodeActor {
         let open = self.open_workspace(ticket.workspace)?;
         open.replica.enter_recovery_code(&attempt.restore.code)?;
         open.note_joined(*mode, ticket.relay.clone())?;
-        // After an interrupted join, the workspace's network may already run, here or in another process. Then that
-        // network fetches the content, and `net` is closed.
+        // After an interrupted join, the workspace's network may already run, here or in another
+        // process. Then that network fetches the content, and `net` is closed.
         let lock = match open.network {
             Some(_) => None,
             None => FileLock::try_take(&open.dir.network_lock())?,

@@ -33,7 +33,8 @@ impl NodeActor {
         WorkspaceDir::new(self.data_dir(), id)
     }
 
-    /// Returns the folders of all workspaces, except for those that are known to have another format.
+    /// Returns the folders of all workspaces, except for those that are known to have another
+    /// format.
     pub(super) fn workspace_dirs(&self) -> Result<Vec<WorkspaceDir>, CommandError> {
         let path = self.data_dir();
         let mut dirs = WorkspaceDir::list_all(path)
@@ -42,7 +43,8 @@ impl NodeActor {
         Ok(dirs)
     }
 
-    /// Reads the key of every workspace on disk that is new, and forgets open workspaces whose log was deleted.
+    /// Reads the key of every workspace on disk that is new, and forgets open workspaces whose log
+    /// was deleted.
     pub(super) fn find_workspaces(&mut self) -> Result<(), CommandError> {
         let dirs = self.workspace_dirs()?;
         self.failed_to_open.clear();
@@ -130,7 +132,8 @@ impl NodeActor {
         }
     }
 
-    /// Returns the names of the open and unread workspaces. A log is read only if its name isn't stored.
+    /// Returns the names of the open and unread workspaces. A log is read only if its name isn't
+    /// stored.
     pub(in crate::node) fn workspace_names(&mut self) -> BTreeMap<WorkspaceId, String> {
         let mut names = BTreeMap::new();
         for (id, identity) in self.unread.clone() {

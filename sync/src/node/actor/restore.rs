@@ -1,10 +1,9 @@
-//! Restoring a workspace with the recovery code: from a backup or shared folder, a bundle, a copy of a data folder, or
-//! a member's device.
+//! Restoring a workspace with the recovery code: from a backup or shared folder, a bundle, a copy
+//! of a data folder, or a member's device.
 //!
-//! A copy is checked before anything is written. If a restore is interrupted later, repeating it completes it. On a
-//! device that has the workspace, it merges the copy and makes the user an owner.
-//! If the keychain no longer opens the workspace, the
-//! device gets a new key.
+//! A copy is checked before anything is written. If a restore is interrupted later, repeating it
+//! completes it. On a device that has the workspace, it merges the copy and makes the user an
+//! owner. If the keychain no longer opens the workspace, the device gets a new key.
 
 use std::path::Path;
 
@@ -92,7 +91,8 @@ impl WorkspaceCopy {
         Ok(Self { files, ..Self::new(workspace, code, opened.records)? })
     }
 
-    /// Adds the unsent edits in the `log` of the data folder `dir`. Only the key of the device that wrote them opens them.
+    /// Adds the unsent edits in the `log` of the data folder `dir`. Only the key of the device that
+    /// wrote them opens them.
     fn add_unsent_edits(
         &mut self,
         dir: &WorkspaceDir,
@@ -163,8 +163,8 @@ impl NodeActor {
         send_reply(reply_sender, reply);
     }
 
-    /// Restores the workspace in `files`, which were read from the workspace's folder `root` in a shared folder or a
-    /// backup. The device then uses that folder.
+    /// Restores the workspace in `files`, which were read from the workspace's folder `root` in a
+    /// shared folder or a backup. The device then uses that folder.
     pub(in crate::node) fn restore_from_files(
         &mut self,
         request: &RestoreRequest,
@@ -307,7 +307,8 @@ impl NodeActor {
                  only its key opens them; if you have its key file, put it into the copy and restore again"
             ));
         }
-        // The answers are processed first: whether one refers to a file decides which quota applies to it.
+        // The answers are processed first: whether one refers to a file decides which quota applies
+        // to it.
         open.process_changes();
         for file in files {
             open.files.import_files(&[file?], &mut BundleSummary::default())?;
@@ -397,19 +398,20 @@ impl RestoredAs {
     }
 }
 
-/// Returns `name`, with a number if one of `devices` has it. A replacement often gets the name of the lost computer,
-/// and the user has to tell them apart to revoke that one.
+/// Returns `name`, with a number if one of `devices` has it. A replacement often gets the name of
+/// the lost computer, and the user has to tell them apart to revoke that one.
 fn distinct_name(name: &str, devices: &[DeviceCard]) -> String {
     let numbered = (2..=devices.len().saturating_add(1)).map(|it| format!("{name} {it}"));
     let mut names = std::iter::once(name.to_owned()).chain(numbered);
     names.find(|name| devices.iter().all(|it| it.name != *name)).unwrap_or_else(|| name.to_owned())
 }
 
-/// Returns a ticket that leads to `host`, through its relay if it has one. The host's network key stands in for the
-/// workspace, which isn't known yet.
+/// Returns a ticket that leads to `host`, through its relay if it has one. The host's network key
+/// stands in for the workspace, which isn't known yet.
 fn ticket_to(host: &DeviceAddress, token: Option<&RelayToken>, code: &RecoverySecret) -> Ticket {
-    // This is no real invitation, and the secret proves nothing. It only determines the name of the key file in the
-    // joining folder. Deriving it from the code makes a repeated restore reuse the same keys.
+    // This is no real invitation, and the secret proves nothing. It only determines the name of the
+    // key file in the joining folder. Deriving it from the code makes a repeated restore reuse the
+    // same keys.
     let mut secret = [0; 16];
     secret.iter_mut().zip(code.device_id().as_bytes()).for_each(|(to, from)| *to = *from);
     let own_relay = host.relay.clone().filter(|it| !net::public_relays().contains(it));

@@ -1,4 +1,5 @@
-//! Commands that protect the key file, keep the recovery code of a new workspace, and remove outgoing mails.
+//! Commands that protect the key file, keep the recovery code of a new workspace, and remove
+//! outgoing mails.
 
 use std::path::Path;
 
@@ -19,8 +20,8 @@ use crate::{
 };
 
 impl NodeActor {
-    /// Stores the code of a workspace that was just created. If that fails, the workspace is deleted again, because it
-    /// could never be restored.
+    /// Stores the code of a workspace that was just created. If that fails, the workspace is
+    /// deleted again, because it could never be restored.
     pub(in crate::node) async fn keep_new_code(
         &mut self,
         code: NewRecoveryCode,
@@ -48,7 +49,8 @@ impl NodeActor {
         Ok(())
     }
 
-    /// Deletes the unprotected copies of keys that an interrupted join or change of protection has left.
+    /// Deletes the unprotected copies of keys that an interrupted join or change of protection has
+    /// left.
     pub(super) fn remove_key_copies(&mut self) {
         let kind = StepKind::DeleteKeyCopy;
         self.unfinished.retain(|it| it.kind != kind);

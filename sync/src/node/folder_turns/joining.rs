@@ -1,4 +1,5 @@
-//! The turn of a device that is joining: it looks for its admission, and keeps its request and its reply in the folder.
+//! The turn of a device that is joining: it looks for its admission, and keeps its request and its
+//! reply in the folder.
 
 use std::path::Path;
 
@@ -11,7 +12,8 @@ use crate::{
 };
 
 impl Turn<'_> {
-    /// Returns whether the folder has admitted this device. Otherwise writes the files of its request that are missing.
+    /// Returns whether the folder has admitted this device. Otherwise writes the files of its
+    /// request that are missing.
     pub(super) async fn ask_to_join(&mut self, root: &Path) -> Result<bool, TurnError> {
         let listing = self.io.list(root.to_owned()).await?;
         let paths = folder::first_batch(readable_files(&listing));
@@ -19,7 +21,8 @@ impl Turn<'_> {
         let (device, is_new) =
             self.step(|open, path| Ok((open.workspace.device, !open.has_request_in(path)))).await?;
         if is_new {
-            // The device keeps its keys, so an earlier refusal would seem to answer this invitation too.
+            // The device keeps its keys, so an earlier refusal would seem to answer this invitation
+            // too.
             let refusals = files.extract_if(.., |(_, read)| {
                 read.as_ref().is_ok_and(|it| folder::is_refusal_for(it, device))
             });
@@ -75,7 +78,8 @@ impl NodeHandle {
             .is_some_and(|it| it.sync.joining.is_some())
     }
 
-    /// Takes this device's request to join out of `folder`, or out of all folders, where that is possible.
+    /// Takes this device's request to join out of `folder`, or out of all folders, where that is
+    /// possible.
     pub(in crate::node) async fn withdraw_request(
         &self,
         workspace: WorkspaceId,

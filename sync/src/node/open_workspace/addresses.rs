@@ -59,7 +59,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Returns a ticket that leads to this device, to the devices that were reached last, and to the first shared folder.
+    /// Returns a ticket that leads to this device, to the devices that were reached last, and to
+    /// the first shared folder.
     pub(in crate::node) fn new_ticket(&mut self) -> Result<Ticket, CommandError> {
         let secret = randomness::random_bytes()?;
         // With `--offline`, the ticket is for the mode in which this device will be online.
@@ -71,8 +72,8 @@ impl OpenWorkspace {
         Ok(Ticket { hosts, relay, folder, ..Ticket::new(self.id(), secret) })
     }
 
-    /// Returns the hosts for a ticket in `mode`, this device first; none if it can't be reached. A device that is always
-    /// on is among those that were reached last.
+    /// Returns the hosts for a ticket in `mode`, this device first; none if it can't be reached. A
+    /// device that is always on is among those that were reached last.
     fn ticket_hosts(&mut self, mode: NetworkMode) -> Result<Vec<DeviceAddress>, CommandError> {
         let endpoint = self.replica.identity().device_card("").endpoint;
         let own = match self.own_address()? {
@@ -94,7 +95,8 @@ impl OpenWorkspace {
         });
         let mut hosts: Vec<DeviceAddress> =
             std::iter::once(own).chain(others).take(Ticket::MAX_HOSTS).collect();
-        // A host's relay would make the holder use public relays. The ticket names an own relay once, for all hosts.
+        // A host's relay would make the holder use public relays. The ticket names an own relay
+        // once, for all hosts.
         for host in &mut hosts {
             host.relay
                 .take_if(|it| mode != NetworkMode::Public || !net::public_relays().contains(it));

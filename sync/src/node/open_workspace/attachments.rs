@@ -36,10 +36,12 @@ impl OpenWorkspace {
         self.perform_file_tasks(tasks);
     }
 
-    /// Serves file requests of a peer while little else waits to be sent, so that files never delay envelopes.
+    /// Serves file requests of a peer while little else waits to be sent, so that files never delay
+    /// envelopes.
     pub(super) fn serve_files(&mut self, link_id: LinkId) {
         let Some(link) = self.links.get(&link_id) else { return };
-        // `capacity` is the free room in the send queue. Each queued frame lowers the number of requests served now.
+        // `capacity` is the free room in the send queue. Each queued frame lowers the number of
+        // requests served now.
         let queued_frames = MAX_QUEUED_FRAMES.saturating_sub(link.frames.capacity());
         if self.files.serve_requests(link_id, MAX_REQUESTS.saturating_sub(queued_frames)) > 0 {
             let now = self.context.now();
@@ -133,8 +135,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Returns the file that `evidence` already has with the same bytes, kind of evidence and date as `wanted`, if there
-    /// is one.
+    /// Returns the file that `evidence` already has with the same bytes, kind of evidence and date
+    /// as `wanted`, if there is one.
     fn find_attached(&mut self, evidence: &[Evidence], wanted: &AttachedFile) -> Option<FileId> {
         let size = u64::try_from(wanted.bytes.len()).ok();
         let candidates =

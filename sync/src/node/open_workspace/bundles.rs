@@ -15,8 +15,8 @@ use crate::{
 };
 
 impl OpenWorkspace {
-    /// Packs everything, or what `recipient` isn't known to have, for all members' devices or under a passphrase. A
-    /// provisional workspace packs its request file instead.
+    /// Packs everything, or what `recipient` isn't known to have, for all members' devices or under
+    /// a passphrase. A provisional workspace packs its request file instead.
     pub(in crate::node) fn pack_bundle(
         &mut self,
         recipient: Option<MemberId>,
@@ -43,7 +43,8 @@ impl OpenWorkspace {
         Ok(ExportedFile { bytes, envelopes, files, left_out, is_partial, submissions })
     }
 
-    /// Packs the log and the files that a newly admitted device can open. Files that don't fit come with a later exchange.
+    /// Packs the log and the files that a newly admitted device can open. Files that don't fit come
+    /// with a later exchange.
     pub(in crate::node) fn pack_for_device(
         &mut self,
         device: &DeviceId,
@@ -57,7 +58,8 @@ impl OpenWorkspace {
         Ok(bundle)
     }
 
-    /// Writes pending automatic operations, such as keys for other members, so that a bundle contains them.
+    /// Writes pending automatic operations, such as keys for other members, so that a bundle
+    /// contains them.
     pub(super) fn write_due_operations(&mut self) -> Result<(), CommandError> {
         self.replica.refresh()?;
         self.has_changed = true;
@@ -65,23 +67,26 @@ impl OpenWorkspace {
         Ok(())
     }
 
-    /// Returns the writer of a bundle with `receipt`; `None` unless it is another device of a member.
+    /// Returns the writer of a bundle with `receipt`; `None` unless it is another device of a
+    /// member.
     pub(in crate::node) fn bundle_sender(&self, receipt: &Receipt) -> Option<BundleSender> {
         let member = self.synced.sync.peers.get(&receipt.device)?.member;
         Some(BundleSender { member, has_more: false })
     }
 
-    /// Returns whether the writer of `receipt` has changes that are missing here, after an import with `summary`.
+    /// Returns whether the writer of `receipt` has changes that are missing here, after an import
+    /// with `summary`.
     pub(in crate::node) fn has_gap(&self, receipt: &Receipt, summary: &BundleSummary) -> bool {
         // Refused envelopes would be refused again.
         summary.refused.is_empty() && receipt.holdings.exceeds(self.replica.index())
     }
 
-    /// Remembers that this device was removed, if `bundle` proves that. Returns whether this device is known to be
-    /// removed.
+    /// Remembers that this device was removed, if `bundle` proves that. Returns whether this device
+    /// is known to be removed.
     ///
-    /// A removed device can't decrypt a bundle, so bundles carry a separate *removal notice* that it can. The removal
-    /// is recorded as if the remover's device had given it as the reason for closing a connection.
+    /// A removed device can't decrypt a bundle, so bundles carry a separate *removal notice* that
+    /// it can. The removal is recorded as if the remover's device had given it as the reason for
+    /// closing a connection.
     pub(in crate::node) fn note_removal(&mut self, bundle: &[u8]) -> bool {
         if let Some(endpoint) = self.replica.removal_proof(bundle) {
             self.note_disconnect_reason(endpoint, Some(DisconnectReason::Removed));

@@ -1,8 +1,9 @@
 //! Connections to other devices: dialling, sync sessions and their end.
 //!
-//! A *link* is an open connection, and an *endpoint* a device's network key. The decisions are made by three state
-//! machines in [`engine`](crate::transport::engine): the peer table (which devices to dial), one sync session per link, and the
-//! file exchange. This module passes network events to them and performs the actions that they return.
+//! A *link* is an open connection, and an *endpoint* a device's network key. The decisions are made
+//! by three state machines in [`engine`](crate::transport::engine): the peer table (which devices
+//! to dial), one sync session per link, and the file exchange. This module passes network events to
+//! them and performs the actions that they return.
 
 use std::{collections::VecDeque, sync::Arc};
 
@@ -75,8 +76,8 @@ impl ConnectionEnd {
         matches!(reason, DisconnectReason::Silent | DisconnectReason::Slow)
     }
 
-    /// Returns whether the connection failed while the two replicas were known to differ. If they were equal, the peer
-    /// probably just quit without giving a reason, and nothing is lost.
+    /// Returns whether the connection failed while the two replicas were known to differ. If they
+    /// were equal, the peer probably just quit without giving a reason, and nothing is lost.
     fn interrupts_exchange(&self, peer: Option<PeerProgress>) -> bool {
         self.is_failure() && peer.is_some_and(|it| !it.has_everything)
     }
@@ -103,7 +104,8 @@ impl OpenWorkspace {
             }
             NetworkEvent::Dialled(endpoint, Err(err)) => {
                 tracing::debug!(%err, "a device was not reached");
-                // Only a refusal is recorded. Any other failure just means that the device is offline.
+                // Only a refusal is recorded. Any other failure just means that the device is
+                // offline.
                 let reason = if let NetError::Refused(reason) = err { Some(reason) } else { None };
                 if self.queue_introduction(endpoint, reason.as_ref()) {
                     return self.handle_peer_input(PeerInput::DialNow(endpoint));
@@ -142,13 +144,16 @@ impl OpenWorkspace {
     /// Adds an open connection, if the peer table keeps it.
     fn add_connection(&mut self, connection: PeerConnection, by: DialledBy) {
         let endpoint = connection.remote_key();
-        // Only members' devices may connect. The exception is a device that is still joining: it doesn't know the
-        // members yet, so it trusts the devices that it dials, which its ticket names.
+        // Only members' devices may connect. The exception is a device that is still joining: it
+        // doesn't know the members yet, so it trusts the devices that it dials, which its ticket
+        // names.
         let is_ticket_host = by == DialledBy::Us && self.workspace.me.is_none();
         if !self.is_member_endpoint(&endpoint) && !is_ticket_host {
-            // The listener refuses strangers, so this device lost its access while it was connecting.
+            // The listener refuses strangers, so this device lost its access while it was
+            // connecting.
             tracing::debug!("a device without access was turned away");
-            // Finishing the stream makes sure that the peer learns the reason, so that it can introduce itself.
+            // Finishing the stream makes sure that the peer learns the reason, so that it can
+            // introduce itself.
             if let Some(network) = &mut self.network {
                 network.tasks.spawn(async move {
                     let (sender, _receiver) = connection.split();
@@ -267,9 +272,11 @@ impl OpenWorkspace {
         self.has_changed = true;
     }
 
-    /// Records that the peer has replaced a link. If this side knew of a newer one, it would have removed this one.
+    /// Records that the peer has replaced a link. If this side knew of a newer one, it would have
+    /// removed this one.
     fn note_displacement(&mut self, link_id: LinkId) {
-        // A new link is also refused while the peer still has one from before this device was restarted.
+        // A new link is also refused while the peer still has one from before this device was
+        // restarted.
         if let Some(link) = self.links.get(&link_id).filter(|it| it.has_finished_round) {
             self.handle_peer_input(PeerInput::Displaced(link.endpoint));
         }
@@ -292,11 +299,11 @@ impl OpenWorkspace {
         self.note_disconnect_reason(endpoint, Some(reason.clone()));
     }
 
-    /// Records why the peer at `endpoint` refused or closed a connection. `None`, or a routine reason such as leaving,
-    /// clears the entry.
+    /// Records why the peer at `endpoint` refused or closed a connection. `None`, or a routine
+    /// reason such as leaving, clears the entry.
     ///
-    /// The reason `Removed` is also stored on disk. Peers don't sync with a removed device, so its own log never shows
-    /// the removal, and it would forget it at the next start.
+    /// The reason `Removed` is also stored on disk. Peers don't sync with a removed device, so its
+    /// own log never shows the removal, and it would forget it at the next start.
     pub(super) fn note_disconnect_reason(
         &mut self,
         endpoint: [u8; 32],
@@ -383,7 +390,8 @@ impl OpenWorkspace {
                 (None, Some(request)) => net.ask_to_join(&address, request).await.map(drop),
                 (None, None) => Ok(()),
             };
-            // After any refusal, the connection tells whether the other device knows this one all the same.
+            // After any refusal, the connection tells whether the other device knows this one all
+            // the same.
             let dialled = match introduced {
                 Ok(()) | Err(NetError::Refused(_)) => net.connect(&address).await,
                 Err(err) => Err(err),
@@ -470,7 +478,8 @@ impl OpenWorkspace {
     /// Queues a message. A connection that doesn't keep up is closed.
     pub(super) fn send_message(&mut self, link_id: LinkId, message: &SyncMessage) {
         let Some(link) = self.links.get(&link_id) else { return };
-        // A closed queue means that the connection has ended. The event that says why is already on its way.
+        // A closed queue means that the connection has ended. The event that says why is already on
+        // its way.
         if let Err(TrySendError::Full(_)) = link.frames.try_send(message.frame()) {
             tracing::debug!("a connection is too slow and is closed");
             self.disconnect(link_id, DisconnectReason::Slow);
@@ -497,7 +506,8 @@ async fn forward_frames(
         while let Some(frame) = outgoing.frames.recv().await {
             if let Err(err) = sender.send(&frame).await {
                 tracing::debug!(%err, "a frame could not be sent");
-                // Waits forever, so that the receiving half ends the connection and reports the peer's reason.
+                // Waits forever, so that the receiving half ends the connection and reports the
+                // peer's reason.
                 std::future::pending::<()>().await;
             }
         }

@@ -38,7 +38,8 @@ impl OpenWorkspace {
         Ok(())
     }
 
-    /// Notes that a bundle with `submissions` was saved. Those that were replaced since are forgotten.
+    /// Notes that a bundle with `submissions` was saved. Those that were replaced since are
+    /// forgotten.
     pub(in crate::node) fn note_bundle_saved(
         &mut self,
         submissions: &[EnvelopeId],
@@ -56,7 +57,8 @@ impl OpenWorkspace {
         local_values::write_value(&mut self.replica, EXPORTED, &self.exported_submissions)
     }
 
-    /// Notes a bundle that `sender` wrote at `written`. If a facilitator still lacked a submission by then, the file with it is lost.
+    /// Notes a bundle that `sender` wrote at `written`. If a facilitator still lacked a submission
+    /// by then, the file with it is lost.
     pub(in crate::node) fn forget_lost_bundles(
         &mut self,
         sender: MemberId,
@@ -76,7 +78,8 @@ impl OpenWorkspace {
         local_values::write_value(&mut self.replica, EXPORTED, &self.exported_submissions)
     }
 
-    /// Returns the user's submissions that a bundle for `recipient`, or for all, takes to a facilitator.
+    /// Returns the user's submissions that a bundle for `recipient`, or for all, takes to a
+    /// facilitator.
     pub(super) fn submissions_in_bundle(&self, recipient: Option<MemberId>) -> Vec<EnvelopeId> {
         let member = recipient.and_then(|it| self.workspace.members.get(&it));
         // A bundle for another member may leave out answers that the facilitator lacks.

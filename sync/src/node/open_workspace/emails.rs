@@ -1,7 +1,8 @@
 //! The sync files that emails carry, and the email addresses that the request book can't hold.
 //!
-//! That book lists members and is sealed for facilitators. So an invited person's address stays on the inviter's device until
-//! they have joined, and a respondent's device keeps the address of their inviter.
+//! That book lists members and is sealed for facilitators. So an invited person's address stays on
+//! the inviter's device until they have joined, and a respondent's device keeps the address of
+//! their inviter.
 
 use std::collections::BTreeMap;
 
@@ -53,7 +54,8 @@ impl OpenWorkspace {
         )?)
     }
 
-    /// Packs the user's answers for the facilitators, with as much of their evidence in `review` as fits.
+    /// Packs the user's answers for the facilitators, with as much of their evidence in `review` as
+    /// fits.
     pub(in crate::node) fn pack_answers(
         &mut self,
         review: ReviewId,
@@ -94,7 +96,8 @@ impl OpenWorkspace {
         Ok(self.replica.records_within(MAX_EMAIL, &known)?)
     }
 
-    /// Returns those of the user's files in `review` that fit into `room` bytes, small ones first, and the names of the others.
+    /// Returns those of the user's files in `review` that fit into `room` bytes, small ones first,
+    /// and the names of the others.
     pub(super) fn pack_own_files(
         &self,
         review: ReviewId,
@@ -154,7 +157,8 @@ impl OpenWorkspace {
         local_values::write_value(&mut self.replica, EMAIL_ADDRESSES, &self.email_addresses)
     }
 
-    /// Moves the addresses of members to the request book if the user may, and forgets those that aren't needed any more.
+    /// Moves the addresses of members to the request book if the user may, and forgets those that
+    /// aren't needed any more.
     pub(super) fn settle_email_addresses(&mut self) -> Result<(), CommandError> {
         if self.email_addresses.is_empty()
             || self.workspace.me.is_none()

@@ -9,12 +9,13 @@ use crate::node::{command::CommandError, local_values, state::unfinished::StepKi
 
 /// Name of a local value that is `true` while files beside the log could not be deleted.
 const COPIES_PENDING: &str = "erased-copies";
-/// Name of a local value that is `true` once the files are gone that earlier versions kept without being able to open them.
+/// Name of a local value that is `true` once the files are gone that earlier versions kept without
+/// being able to open them.
 const UNREADABLE_DELETED: &str = "unreadable-files-deleted";
 
 impl OpenWorkspace {
-    /// Removes any erased content that is left. Steps that have failed in this run wait for their next attempt,
-    /// because wiping a busy log takes seconds.
+    /// Removes any erased content that is left. Steps that have failed in this run wait for their
+    /// next attempt, because wiping a busy log takes seconds.
     pub(super) fn continue_erasure(&mut self) {
         if self.workspace.erasure_count() == 0 {
             return;
@@ -33,7 +34,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Removes the remains of free text that the user has withdrawn from a draft. No order covers it.
+    /// Removes the remains of free text that the user has withdrawn from a draft. No order covers
+    /// it.
     pub(in crate::node) fn erase_withdrawn_drafts(&mut self) -> Result<(), CommandError> {
         self.process_changes();
         if !self.is_unfinished(StepKind::WipeLog) {
@@ -73,7 +75,8 @@ impl OpenWorkspace {
             && !local_values::read_value(&mut self.replica, UNREADABLE_DELETED).unwrap_or(false)
     }
 
-    /// Deletes the files of others that a respondent or observer can't open, because any of them may be an erased one.
+    /// Deletes the files of others that a respondent or observer can't open, because any of them
+    /// may be an erased one.
     fn delete_unreadable_files(&mut self) -> Result<(), CommandError> {
         if self.files.files_for_others().next().is_none() {
             return Ok(());
@@ -92,7 +95,8 @@ impl OpenWorkspace {
     }
 
     fn delete_unreferenced_files(&mut self) -> Result<(), CommandError> {
-        // Erasing free text spares other files without a reference, such as those of a removed review.
+        // Erasing free text spares other files without a reference, such as those of a removed
+        // review.
         let erased = self.replica.files_of_erased_text()?;
         if !erased.is_empty() {
             self.read_all_reviews()?;

@@ -136,7 +136,8 @@ impl OpenWorkspace {
         self.read_folders()
     }
 
-    /// Returns the folders that a turn visits, the shared ones first, so that a backup gets what they bring.
+    /// Returns the folders that a turn visits, the shared ones first, so that a backup gets what
+    /// they bring.
     pub(in crate::node) fn folder_paths(&mut self) -> Result<Vec<PathBuf>, CommandError> {
         self.check_writable()?;
         self.replica.refresh()?;
@@ -186,8 +187,8 @@ impl OpenWorkspace {
         find(&mut self.folders, path).map(|it| it.sync.dismiss_notice())
     }
 
-    /// Returns the folders whose place the one at `path` takes: missing ones whose files it has, and those from which a
-    /// facilitator has moved to it.
+    /// Returns the folders whose place the one at `path` takes: missing ones whose files it has,
+    /// and those from which a facilitator has moved to it.
     pub(in crate::node) fn superseded_folders(&self, path: &Path) -> Vec<PathBuf> {
         let Some(new) = self.folders.iter().find(|it| it.path == path) else { return Vec::new() };
         let is_superseded = |old: &&Folder| match old.sync.notice(&self.replica) {
@@ -199,8 +200,9 @@ impl OpenWorkspace {
         others.filter(is_superseded).map(|it| it.path.clone()).collect()
     }
 
-    /// Returns the notice to leave in the shared folder at `path`. It names `successor`, or else the shared folder that
-    /// was added last. `None` if there is no such folder, or the user is no facilitator.
+    /// Returns the notice to leave in the shared folder at `path`. It names `successor`, or else
+    /// the shared folder that was added last. `None` if there is no such folder, or the user is no
+    /// facilitator.
     pub(in crate::node) fn pack_move_notice(
         &mut self,
         path: &Path,
@@ -239,8 +241,8 @@ impl OpenWorkspace {
         Ok(folder.sync.files_to_read(listing, &self.replica, &attachments(&self.files), now))
     }
 
-    /// Takes in `files` of the folder at `path`. Returns the number of new envelopes, and whether unread files are
-    /// left.
+    /// Takes in `files` of the folder at `path`. Returns the number of new envelopes, and whether
+    /// unread files are left.
     pub(in crate::node) fn take_in_files(
         &mut self,
         path: &Path,
@@ -251,7 +253,8 @@ impl OpenWorkspace {
         if let Some(endpoint) = intake.removed_by {
             self.note_disconnect_reason(endpoint, Some(DisconnectReason::Removed));
         }
-        // The answers are processed first: whether one refers to a file decides which quota applies to it.
+        // The answers are processed first: whether one refers to a file decides which quota applies
+        // to it.
         self.process_changes();
         self.files.import_files(&intake.attachments, &mut BundleSummary::default())?;
         self.note_receipts(intake.receipts)?;
@@ -294,7 +297,8 @@ impl OpenWorkspace {
         urgency: Urgency,
     ) -> Result<Vec<FolderAction>, CommandError> {
         self.process_changes();
-        // A member who left still has to tell the others. One who only heard of their removal has nothing to add.
+        // A member who left still has to tell the others. One who only heard of their removal has
+        // nothing to add.
         if self.is_removed() && !self.replica.is_device_removed() {
             return Ok(Vec::new());
         }
@@ -324,7 +328,8 @@ impl OpenWorkspace {
         Ok(())
     }
 
-    /// Returns whether the folder at `path` held all of `envelopes` and attached `files` at its last turn.
+    /// Returns whether the folder at `path` held all of `envelopes` and attached `files` at its
+    /// last turn.
     pub(super) fn folder_holds(
         &self,
         path: &Path,
@@ -341,7 +346,8 @@ impl OpenWorkspace {
         self.folders.iter().map(|it| it.sync.own_envelopes()).max().unwrap_or_default()
     }
 
-    /// Returns whether `device` is known to have the current control key, or no device or code was ever shut out.
+    /// Returns whether `device` is known to have the current control key, or no device or code was
+    /// ever shut out.
     pub(super) fn has_current_key(&self, device: DeviceId) -> bool {
         let control = self.replica.control();
         let by_receipt = self.receipts.get(&device).and_then(|it| it.key);

@@ -1,7 +1,8 @@
 //! Introductions between members' devices that don't know each other yet.
 //!
-//! A device that is turned away as a stranger dials again at once, and first shows its admission. Only if it is turned
-//! away again does the user learn of it, unless the other device has just joined.
+//! A device that is turned away as a stranger dials again at once, and first shows its admission.
+//! Only if it is turned away again does the user learn of it, unless the other device has just
+//! joined.
 
 use tokio::sync::oneshot;
 
@@ -9,8 +10,8 @@ use super::OpenWorkspace;
 use crate::transport::engine::wire::DisconnectReason;
 
 impl OpenWorkspace {
-    /// Decides after a connection or a dial has ended whether the next dial to `endpoint` carries an introduction, and
-    /// returns that. `reason` is the one that the peer gave.
+    /// Decides after a connection or a dial has ended whether the next dial to `endpoint` carries
+    /// an introduction, and returns that. `reason` is the one that the peer gave.
     pub(super) fn queue_introduction(
         &mut self,
         endpoint: [u8; 32],
@@ -23,7 +24,8 @@ impl OpenWorkspace {
         is_needed && !was_tried && network.introductions.insert(endpoint)
     }
 
-    /// Returns whether `reason` only means that a device which has just joined lacks the list of members.
+    /// Returns whether `reason` only means that a device which has just joined lacks the list of
+    /// members.
     pub(super) fn is_refusal_by_newcomer(
         &self,
         endpoint: &[u8; 32],

@@ -1,7 +1,8 @@
-//! A device that has opened an invitation. It asks to join on every way that it has, until its admission arrives.
+//! A device that has opened an invitation. It asks to join on every way that it has, until its
+//! admission arrives.
 //!
-//! All ways carry the same request file. A dial sends it to one of the ticket's hosts, a turn leaves it in the shared folder,
-//! and the user can save it.
+//! All ways carry the same request file. A dial sends it to one of the ticket's hosts, a turn
+//! leaves it in the shared folder, and the user can save it.
 
 use std::{
     collections::BTreeSet,
@@ -79,7 +80,8 @@ pub(super) struct JoinProgress {
     kept: Option<(RequestStamp, String)>,
     /// The request that was refused, and the reason.
     refused: Option<([u8; 32], String)>,
-    /// The format of the ticket, or of a host that has answered since; `None` if 0.3.0 opened the ticket.
+    /// The format of the ticket, or of a host that has answered since; `None` if 0.3.0 opened the
+    /// ticket.
     format: Option<u8>,
 }
 
@@ -207,7 +209,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Asks a host again that was found on this network for the first time. Its address in the ticket may be outdated.
+    /// Asks a host again that was found on this network for the first time. Its address in the
+    /// ticket may be outdated.
     pub(super) fn ask_discovered_host(&mut self, host: [u8; 32]) {
         if self.hosts().is_some_and(|it| it.contains(&host))
             && let Some(network) = &mut self.network
@@ -307,7 +310,8 @@ impl OpenWorkspace {
     }
 }
 
-/// Asking through a shared folder. The request and the reply are two files, because a facilitator deletes a settled reply.
+/// Asking through a shared folder. The request and the reply are two files, because a facilitator
+/// deletes a settled reply.
 impl OpenWorkspace {
     pub(in crate::node) fn request_files_in(
         &self,
@@ -364,7 +368,8 @@ impl OpenWorkspace {
         Ok(due)
     }
 
-    /// Returns the files to delete. Answers that were sent with another invitation stay until they are sent with this one.
+    /// Returns the files to delete. Answers that were sent with another invitation stay until they
+    /// are sent with this one.
     pub(in crate::node) fn outdated_request_files(&self, folder: &Path) -> Vec<String> {
         let keeps_reply = self.request_stamp().is_some_and(|it| it.submission.is_none());
         let current: Vec<_> =
@@ -387,7 +392,8 @@ impl OpenWorkspace {
         self.change_join_progress(|it| it.posted.retain(|file| file.path != path))
     }
 
-    /// Notes what the `files` of `folder` say about the request, and returns whether they admit this device.
+    /// Notes what the `files` of `folder` say about the request, and returns whether they admit
+    /// this device.
     pub(in crate::node) fn read_join_news(
         &mut self,
         folder: &Path,
@@ -403,8 +409,8 @@ impl OpenWorkspace {
         Ok(matches!(news, JoinNews::Admitted(_)))
     }
 
-    /// Replaces the made-up history by that in `files`, and returns whether this device is admitted. That is one step, or the
-    /// user's next answer would be refused.
+    /// Replaces the made-up history by that in `files`, and returns whether this device is
+    /// admitted. That is one step, or the user's next answer would be refused.
     pub(in crate::node) fn take_in_admission(
         &mut self,
         files: ReadFiles,

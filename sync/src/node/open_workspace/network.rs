@@ -1,4 +1,5 @@
-//! The network of a workspace: start and end, discovery, gossip, and reactions to suspension and new addresses.
+//! The network of a workspace: start and end, discovery, gossip, and reactions to suspension and
+//! new addresses.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -49,7 +50,8 @@ pub(in crate::node) struct NetworkState {
     address: DeviceAddress,
     /// Health that was last reported.
     health: NetworkHealth,
-    /// Whether a relay was connected, and none has failed since. It stays set while iroh moves to a nearer one.
+    /// Whether a relay was connected, and none has failed since. It stays set while iroh moves to a
+    /// nearer one.
     has_relay: bool,
     /// The other members' devices when the network started.
     pub(super) initial_members: BTreeSet<[u8; 32]>,
@@ -168,17 +170,17 @@ impl OpenWorkspace {
         network.net.close(round_trip).await;
     }
 
-    /// Brings the network in line with the current members and invitations: which devices may connect, under which mDNS
-    /// names this device is announced, and which devices are dialled.
+    /// Brings the network in line with the current members and invitations: which devices may
+    /// connect, under which mDNS names this device is announced, and which devices are dialled.
     pub(super) fn update_access(&mut self) {
         let members = self.member_endpoints();
         let hosts = self.hosts();
         let Some(network) = &mut self.network else { return };
         network.net.refuse_former_members(self.replica.former_endpoints());
         network.net.allow_members(members.keys().copied().collect());
-        // Members find each other under a name derived from a secret that they share. Joining devices don't have that
-        // secret, so while one is expected, a second name is derived from the workspace's id, which every ticket
-        // contains.
+        // Members find each other under a name derived from a secret that they share. Joining
+        // devices don't have that secret, so while one is expected, a second name is derived from
+        // the workspace's id, which every ticket contains.
         let has_newcomer = hosts.is_some() || self.replica.expects_newcomer(clock::now());
         let for_tickets = has_newcomer.then(|| *self.workspace.id.as_bytes());
         for secret in self.replica.shared_secret().into_iter().chain(for_tickets) {
@@ -188,7 +190,8 @@ impl OpenWorkspace {
                 network.tasks.spawn(async move { net.start_discovery(name).await });
             }
         }
-        // A new device doesn't know the members yet, and keeps in touch with the devices that its ticket names.
+        // A new device doesn't know the members yet, and keeps in touch with the devices that its
+        // ticket names.
         let is_newcomer = self.workspace.me.is_none();
         let is_expected = |it: &[u8; 32]| match &hosts {
             Some(hosts) => hosts.contains(it),
@@ -248,7 +251,8 @@ impl OpenWorkspace {
             if endpoint != sender && self.is_at_team_relay(&endpoint) == Some(true) {
                 address.relay = None;
             }
-            // Gossip repeats the addresses of absent devices too, so it doesn't shorten the wait for a known one.
+            // Gossip repeats the addresses of absent devices too, so it doesn't shorten the wait
+            // for a known one.
             let is_known = self.addresses.contains_key(&endpoint);
             match self.add_address(address) {
                 Ok(()) if is_known => {}
@@ -258,8 +262,9 @@ impl OpenWorkspace {
         }
     }
 
-    /// Reports a new network problem or status of the relay. If this device's address changed, stores it and tells
-    /// connected peers. The others are dialled again in a new network, and once a relay can be reached.
+    /// Reports a new network problem or status of the relay. If this device's address changed,
+    /// stores it and tells connected peers. The others are dialled again in a new network, and once
+    /// a relay can be reached.
     pub(super) fn address_changed(&mut self) {
         self.has_changed = true;
         let Some(network) = &mut self.network else { return };
@@ -294,8 +299,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Reacts to a suspension of this machine: refreshes the network, dials all lost peers again and checks the
-    /// connections that seem to be open.
+    /// Reacts to a suspension of this machine: refreshes the network, dials all lost peers again
+    /// and checks the connections that seem to be open.
     pub(in crate::node) fn resume_network(&mut self) {
         let Some(network) = &mut self.network else { return };
         let net = Arc::clone(&network.net);

@@ -1,7 +1,9 @@
-//! Knowledge of what other devices have. Status, delivery and the content of replies all follow from it.
+//! Knowledge of what other devices have. Status, delivery and the content of replies all follow
+//! from it.
 //!
-//! A device reports its [`Holdings`] in two ways: by a signed receipt, or by a connection on which both sides had the
-//! same envelopes. The latest report of each kind is kept, because receipts can arrive late.
+//! A device reports its [`Holdings`] in two ways: by a signed receipt, or by a connection on which
+//! both sides had the same envelopes. The latest report of each kind is kept, because receipts can
+//! arrive late.
 
 use std::collections::BTreeSet;
 
@@ -21,7 +23,8 @@ use crate::{
     transport::engine::{session::PeerProgress, wire::DisconnectReason},
 };
 
-/// Holdings of a device at the last moment at which it was connected and had the same envelopes as this one.
+/// Holdings of a device at the last moment at which it was connected and had the same envelopes as
+/// this one.
 #[derive(Debug)]
 pub(super) struct ConnectedHoldings {
     holdings: Holdings,
@@ -89,8 +92,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Records the attached files of the device at `endpoint` before its connection is removed. They may have been
-    /// transferred after the last envelope.
+    /// Records the attached files of the device at `endpoint` before its connection is removed.
+    /// They may have been transferred after the last envelope.
     pub(super) fn note_final_holdings(&mut self, endpoint: &[u8; 32]) {
         let Some(device) = self.member_device(endpoint) else { return };
         let count = self.replica.index().count();
@@ -99,7 +102,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Records that `device` has all envelopes that are here, and the files that it offers at `endpoint`.
+    /// Records that `device` has all envelopes that are here, and the files that it offers at
+    /// `endpoint`.
     fn note_equal_holdings(&mut self, device: DeviceId, endpoint: &[u8; 32]) {
         let is_its_link = |link| self.links.get(&link).is_some_and(|it| it.endpoint == *endpoint);
         let is_offered = |id: &&FileId| self.files.holders(**id).any(is_its_link);
@@ -111,8 +115,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Forgets what a connection showed before the device wrote `receipt`. A device that was restored from a backup has
-    /// less than it had.
+    /// Forgets what a connection showed before the device wrote `receipt`. A device that was
+    /// restored from a backup has less than it had.
     pub(super) fn replace_connected_holdings(&mut self, receipt: &Receipt) {
         let Some(seen) = self.last_seen.get_mut(&receipt.device) else { return };
         if seen.at < receipt.written && (seen.complete_count, seen.own_envelopes) != (0, 0) {
@@ -130,8 +134,8 @@ impl OpenWorkspace {
         by_receipt.into_iter().chain(self.connected_holdings.get(&device).map(|it| &it.holdings))
     }
 
-    /// Returns the report by which a bundle for `member` is packed: the fullest one of their device that was last heard
-    /// of. `None` if they never reported.
+    /// Returns the report by which a bundle for `member` is packed: the fullest one of their device
+    /// that was last heard of. `None` if they never reported.
     pub(super) fn holdings_for_reply(&self, member: MemberId) -> Option<&Holdings> {
         let peers = self.synced.sync.peers.iter().filter(|(_, it)| it.member == member);
         let (device, _) = peers.max_by_key(|(_, it)| it.last_seen)?;
@@ -147,7 +151,8 @@ impl OpenWorkspace {
         self.holdings_of(device).any(|it| !it.lacks_file(id))
     }
 
-    /// Returns whether `device` of `member` lacks a file that the user attached, and that it could open.
+    /// Returns whether `device` of `member` lacks a file that the user attached, and that it could
+    /// open.
     fn lacks_own_file(&self, member: MemberId, device: DeviceId) -> bool {
         let Some(reader) = self.workspace.members.get(&member) else { return false };
         self.files.referenced_files().iter().any(|(id, it)| {
@@ -158,8 +163,8 @@ impl OpenWorkspace {
         })
     }
 
-    /// Returns the devices that lack an attached file which they can open. A file that no current device has is lost, and
-    /// would otherwise count for ever.
+    /// Returns the devices that lack an attached file which they can open. A file that no current
+    /// device has is lost, and would otherwise count for ever.
     pub(super) fn devices_lacking_files(&self) -> BTreeSet<DeviceId> {
         let members = self.workspace.members.values().filter(|it| it.removed.is_none());
         let devices: Vec<_> = members
@@ -183,7 +188,8 @@ impl OpenWorkspace {
         lacking
     }
 
-    /// Returns the value of [`PeerDevice::other_format`]. A device never returns to an older format, so the highest one counts.
+    /// Returns the value of [`PeerDevice::other_format`]. A device never returns to an older
+    /// format, so the highest one counts.
     fn other_format_of(&self, device: DeviceId, endpoint: &[u8; 32]) -> Option<OtherFormat> {
         let by_refusal = self.disconnects.get(endpoint).and_then(DisconnectReason::other_format);
         let by_connection = self.last_seen.get(&device).map(|it| it.format);

@@ -1,7 +1,8 @@
 //! Receipts of other devices, and the exchange of receipts over connections.
 //!
-//! A device sends its own receipt and passes on those of others, so devices that never meet still learn whether they
-//! agree. Receipts wait until a connection is idle, and use a limited share of it.
+//! A device sends its own receipt and passes on those of others, so devices that never meet still
+//! learn whether they agree. Receipts wait until a connection is idle, and use a limited share of
+//! it.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -19,9 +20,11 @@ use crate::{
 
 /// Name of the local value with the newest [`Receipt`] of each device.
 const RECEIPTS: &str = "receipts";
-/// Most receipts that are kept of devices whose admission hasn't arrived. Anybody with a key can invent such devices.
+/// Most receipts that are kept of devices whose admission hasn't arrived. Anybody with a key can
+/// invent such devices.
 const MAX_STRANGERS: usize = 50;
-/// Limits receipts to 16 kB a second on a connection. Every answer changes the receipt of every device.
+/// Limits receipts to 16 kB a second on a connection. Every answer changes the receipt of every
+/// device.
 const TIME_PER_BYTE: Duration = Duration::from_nanos(62_500);
 /// Allowance that a connection may use in advance, so that a small team doesn't wait.
 const BURST: Duration = Duration::from_secs(16);

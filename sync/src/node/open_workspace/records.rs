@@ -1,4 +1,5 @@
-//! Processing of changes: received records are stored, new envelopes are announced, and the snapshot is updated.
+//! Processing of changes: received records are stored, new envelopes are announced, and the
+//! snapshot is updated.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -39,8 +40,8 @@ struct StoreResult {
 }
 
 impl OpenWorkspace {
-    /// Like [`Self::process_changes`], but while many more records are on their way, it mostly just stores them. Each batch
-    /// would otherwise have the reviews computed again.
+    /// Like [`Self::process_changes`], but while many more records are on their way, it mostly just
+    /// stores them. Each batch would otherwise have the reviews computed again.
     pub(in crate::node) fn process_events(&mut self) {
         let is_recent = self.context.now() < self.processed_at + CATCH_UP_INTERVAL;
         while is_recent && self.incoming_envelopes() > 0 {
@@ -115,7 +116,8 @@ impl OpenWorkspace {
                 Ok(id) => result.ids.push(id),
                 // A peer isn't at fault for records whose author exceeded the quota.
                 Err(EnvelopeFlaw::OverQuota(author)) => drop(over_quota.insert((link, author))),
-                // A record of a newer format counts too: it can't be verified, so any forgery could claim one.
+                // A record of a newer format counts too: it can't be verified, so any forgery could
+                // claim one.
                 Err(_) => result.invalid = result.invalid.saturating_add(1),
             }
         }
@@ -130,7 +132,8 @@ impl OpenWorkspace {
                 author.short()
             ));
             let endpoint = self.links.get(&link).map(|it| it.endpoint);
-            // Only the author is disconnected, not a peer that merely forwards the author's records.
+            // Only the author is disconnected, not a peer that merely forwards the author's
+            // records.
             if endpoint.and_then(|it| self.member_device(&it)) == Some(author) {
                 self.disconnect(link, DisconnectReason::Quota);
             }
@@ -146,8 +149,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Writes pending automatic operations, such as keys for other members. Then passes each new envelope to all
-    /// sessions except the one that delivered it, where it is counted as received.
+    /// Writes pending automatic operations, such as keys for other members. Then passes each new
+    /// envelope to all sessions except the one that delivered it, where it is counted as received.
     fn announce_new_envelopes(&mut self, stored: &StoredEnvelopes) {
         if self.check_writable().is_ok() {
             let kind = StepKind::DistributeKeys;

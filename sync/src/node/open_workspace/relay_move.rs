@@ -1,7 +1,8 @@
 //! This device's part in the team's move to another relay, and the devices that haven't followed.
 //!
-//! During a move, a device dials through the old relay too, if its user has agreed to that one. Facilitators also stay
-//! reachable there, because offline devices and open invitations will look for them there.
+//! During a move, a device dials through the old relay too, if its user has agreed to that one.
+//! Facilitators also stay reachable there, because offline devices and open invitations will look
+//! for them there.
 
 use std::collections::BTreeSet;
 
@@ -51,7 +52,8 @@ impl OpenWorkspace {
         self.follow_direct_switch().await
     }
 
-    /// Returns whether the last known address of `endpoint` names the team's relay; `None` if it names no relay.
+    /// Returns whether the last known address of `endpoint` names the team's relay; `None` if it
+    /// names no relay.
     pub(super) fn is_at_team_relay(&self, endpoint: &[u8; 32]) -> Option<bool> {
         let url = self.addresses.get(endpoint)?.relay.as_ref()?;
         Some(match self.replica.direct_sync() {
@@ -66,8 +68,8 @@ impl OpenWorkspace {
         let mut devices = BTreeSet::new();
         let Some(relay_move) = &self.relay_move.latest else { return devices };
         for (endpoint, device) in self.member_endpoints() {
-            // A member who joined by email has never named a relay, but has that of their invitation. A shared folder
-            // brings them the change by itself.
+            // A member who joined by email has never named a relay, but has that of their
+            // invitation. A shared folder brings them the change by itself.
             let member = self.workspace.device_of_member(device);
             let joined_before = member.is_some_and(|(it, _)| it.joined <= relay_move.at);
             let is_affected = self.last_seen.contains_key(&device)

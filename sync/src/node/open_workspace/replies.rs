@@ -1,4 +1,5 @@
-//! Request files with their replies: packing this device's own, and receiving those of invited people.
+//! Request files with their replies: packing this device's own, and receiving those of invited
+//! people.
 
 use std::collections::BTreeMap;
 
@@ -17,15 +18,18 @@ use crate::{
     replica::{BundleSummary, JoinAnswer, OpenedReply},
 };
 
-/// Most bytes of attached files in a reply. Further ones follow when the admitted device exchanges changes.
+/// Most bytes of attached files in a reply. Further ones follow when the admitted device exchanges
+/// changes.
 const MAX_ATTACHED: usize = 54 << 20;
-/// Name of the local value with the files that came from each device while it waited for its admission.
+/// Name of the local value with the files that came from each device while it waited for its
+/// admission.
 const WAITING_FILES: &str = "files of waiting devices";
 
 type WaitingFiles = BTreeMap<DeviceId, Vec<FileId>>;
 
 impl OpenWorkspace {
-    /// Answers a request that came by a connection. A malformed one gets no answer: `reply` is dropped.
+    /// Answers a request that came by a connection. A malformed one gets no answer: `reply` is
+    /// dropped.
     pub(super) fn answer_join_request(
         &mut self,
         remote: &[u8; 32],
@@ -101,7 +105,8 @@ impl OpenWorkspace {
         Ok((request, answer))
     }
 
-    /// Keeps a reply with its attached files, and returns whether it was needed. It counts once its sender is admitted.
+    /// Keeps a reply with its attached files, and returns whether it was needed. It counts once its
+    /// sender is admitted.
     pub(super) fn receive_reply(&mut self, opened: &OpenedReply) -> Result<bool, CommandError> {
         let is_kept = self.write(|it| it.keep_reply(opened, clock::now()))?;
         self.process_changes();

@@ -1,5 +1,5 @@
-//! Precautions against the loss or theft of this device: the recovery code until it is written down, and the protection
-//! of the key file.
+//! Precautions against the loss or theft of this device: the recovery code until it is written
+//! down, and the protection of the key file.
 //!
 //! The code is a sealed file of its own, so that no copy of the log holds it after it was erased.
 
@@ -61,7 +61,8 @@ impl OpenWorkspace {
         self.check_recovery_code();
     }
 
-    /// Stores that `step` was taken. The write to the log also makes other processes read the precautions again.
+    /// Stores that `step` was taken. The write to the log also makes other processes read the
+    /// precautions again.
     pub(in crate::node) fn note_safety_step(
         &mut self,
         step: SafetyStep,
@@ -98,8 +99,8 @@ impl OpenWorkspace {
         self.note_safety_step(SafetyStep::Code)
     }
 
-    /// Finds out whether the user has the current code, and erases a stored one that an owner has replaced: the user must
-    /// not write down a code that no longer works.
+    /// Finds out whether the user has the current code, and erases a stored one that an owner has
+    /// replaced: the user must not write down a code that no longer works.
     pub(super) fn check_recovery_code(&mut self) {
         self.precautions.code_access = self.replica.code_access().unwrap_or(CodeAccess::NotEntered);
         let replaced =

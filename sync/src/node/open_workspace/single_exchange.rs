@@ -1,7 +1,8 @@
-//! A single exchange with all reachable devices, as `muster sync` requests it, and the replies that wait for its end.
+//! A single exchange with all reachable devices, as `muster sync` requests it, and the replies that
+//! wait for its end.
 //!
-//! All known devices are dialled. [`PendingReplies`](crate::node::pending_replies::PendingReplies) decides when the
-//! exchange is over, from the [`SyncProgress`] that this module reports to it.
+//! All known devices are dialled. [`PendingReplies`](crate::node::pending_replies::PendingReplies)
+//! decides when the exchange is over, from the [`SyncProgress`] that this module reports to it.
 
 use std::time::Duration;
 
@@ -26,7 +27,8 @@ const SEARCH_LOCAL: Duration = Duration::from_millis(1_500);
 /// Search time of a brief exchange without a relay. It allows for discovery on the local network.
 const SEARCH_BRIEF: Duration = Duration::from_secs(2);
 
-/// Like [`SEARCH_BRIEF`], for a device that is joining. It allows for the host's work on the admission.
+/// Like [`SEARCH_BRIEF`], for a device that is joining. It allows for the host's work on the
+/// admission.
 const SEARCH_HOSTS: Duration = Duration::from_secs(5);
 
 impl OpenWorkspace {
@@ -45,7 +47,8 @@ impl OpenWorkspace {
         Ok(())
     }
 
-    /// Exchanges with all reachable devices. Replies when nothing is left to exchange, or after `time_limit`.
+    /// Exchanges with all reachable devices. Replies when nothing is left to exchange, or after
+    /// `time_limit`.
     pub(in crate::node) fn sync_until_idle(
         &mut self,
         time_limit: Duration,
@@ -54,7 +57,8 @@ impl OpenWorkspace {
         let min_search_time = match self.mode {
             NetworkMode::Relay | NetworkMode::Public => SEARCH_RELAY,
             NetworkMode::Lan => SEARCH_LAN,
-            // A named device gets time for a second attempt: the first can fail if both sides dial at once.
+            // A named device gets time for a second attempt: the first can fail if both sides dial
+            // at once.
             NetworkMode::Loopback if !self.requested_devices.is_empty() => SEARCH_LAN,
             NetworkMode::Off | NetworkMode::Loopback => SEARCH_LOCAL,
         };
@@ -88,7 +92,8 @@ impl OpenWorkspace {
         let actions = network.peers.begin_dialling_all(now, &order);
         self.pending_replies.wait_for_idle(reply_sender, now, time_limit, search);
         self.note_connected_members();
-        // The reply waits for a round (a full comparison with one peer). One that finished earlier counts too.
+        // The reply waits for a round (a full comparison with one peer). One that finished earlier
+        // counts too.
         if self.links.values().any(|it| it.has_finished_round) {
             self.pending_replies.note_round_end(now);
         }
@@ -97,7 +102,8 @@ impl OpenWorkspace {
         self.has_changed = true;
     }
 
-    /// Returns the reason why the network doesn't run: it is off, it failed to start, or another process runs it.
+    /// Returns the reason why the network doesn't run: it is off, it failed to start, or another
+    /// process runs it.
     fn reason_offline(&self) -> CommandError {
         match &self.network_problem {
             _ if self.mode == NetworkMode::Off => CommandError::NetworkOff,
@@ -108,8 +114,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Reports connected members to the pending replies. A peer may be recognised as a member only after its envelopes
-    /// have arrived.
+    /// Reports connected members to the pending replies. A peer may be recognised as a member only
+    /// after its envelopes have arrived.
     pub(super) fn note_connected_members(&mut self) {
         let endpoints = self.member_endpoints();
         for link in self.links.values() {
@@ -153,8 +159,8 @@ impl OpenWorkspace {
 
     /// Returns whether a further device is likely to connect soon.
     ///
-    /// If the user named devices, only these count, for as long as their dials take. Otherwise any device counts, but
-    /// only within the time in which an online device normally responds.
+    /// If the user named devices, only these count, for as long as their dials take. Otherwise any
+    /// device counts, but only within the time in which an online device normally responds.
     fn expects_connection(&self, now: Duration) -> bool {
         let Some(network) = &self.network else { return false };
         if self.requested_devices.is_empty() {
@@ -166,7 +172,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Returns the endpoints of all members' devices that were ever reached, the last reached first.
+    /// Returns the endpoints of all members' devices that were ever reached, the last reached
+    /// first.
     pub(super) fn endpoints_by_last_seen(&self) -> Vec<[u8; 32]> {
         let at = |device: &DeviceId| self.last_seen.get(device).map(|it| it.at);
         let endpoints = self.member_endpoints().into_iter();

@@ -1,8 +1,8 @@
 //! The workspace's two switches for sync, and the rules by which this device follows them.
 //!
-//! A device contacts no relay without its user's consent. It leaves one relay for another only after a trial connection
-//! has succeeded. Otherwise a mistyped address or token would cut off all members from the relay through which the
-//! correction has to come.
+//! A device contacts no relay without its user's consent. It leaves one relay for another only
+//! after a trial connection has succeeded. Otherwise a mistyped address or token would cut off all
+//! members from the relay through which the correction has to come.
 
 use std::time::Duration;
 
@@ -25,7 +25,8 @@ use crate::{
 
 /// Time between two trials of a relay that didn't work.
 const TRIAL_INTERVAL: Duration = Duration::from_mins(1);
-/// Longest time for which connections stay open after a switch has changed, so that peers learn of the change.
+/// Longest time for which connections stay open after a switch has changed, so that peers learn of
+/// the change.
 const HAND_OVER_TIME: Duration = Duration::from_secs(3);
 
 /// This device's part in following the switches, for all processes on its data directory.
@@ -60,7 +61,8 @@ impl LocalSettings {
         direct.operator().is_none_or(|it| self.consent(&it) == Some(Consent::Given))
     }
 
-    /// Returns those of the `old` relays that the user has agreed to, except the one that this device still follows.
+    /// Returns those of the `old` relays that the user has agreed to, except the one that this
+    /// device still follows.
     pub(super) fn agreed_among(&self, old: &[DirectSync]) -> Vec<DirectSync> {
         let followed = self.followed.as_ref().and_then(DirectSync::operator);
         old.iter().filter(|it| self.allows(it) && it.operator() != followed).cloned().collect()
@@ -217,7 +219,8 @@ impl OpenWorkspace {
             || now.saturating_sub(*self.switched_at.get_or_insert(now)) >= HAND_OVER_TIME
         {
             return match self.update_network().await {
-                // The process that runs the network reads the switch and the consent, and follows them itself.
+                // The process that runs the network reads the switch and the consent, and follows
+                // them itself.
                 Err(CommandError::NetworkBusy) => Ok(()),
                 result => result,
             };
@@ -258,7 +261,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Makes this device's shared folder the team's, if the user is an owner. Returns whether that changed anything.
+    /// Makes this device's shared folder the team's, if the user is an owner. Returns whether that
+    /// changed anything.
     pub(in crate::node) fn name_team_folder(&mut self) -> Result<bool, CommandError> {
         let name = self.shared_folder_name();
         if name.is_none()
@@ -275,8 +279,8 @@ impl OpenWorkspace {
         self.change_settings(|it| it.declined_folder = name)
     }
 
-    /// Leaves the shared folders, once for each time that an owner turns them off. A folder that the user adds afterwards
-    /// stays, because it may bring the news that the switch is on again.
+    /// Leaves the shared folders, once for each time that an owner turns them off. A folder that
+    /// the user adds afterwards stays, because it may bring the news that the switch is on again.
     pub(in crate::node) fn follow_folder_switch(&mut self) -> Result<(), CommandError> {
         let op = self.replica.folder_turned_off();
         if op.is_none() || op == self.settings.folder_turned_off {

@@ -6,10 +6,11 @@ fn ms(ms: u64) -> Duration {
     Duration::from_millis(ms)
 }
 
-/// Starts a sync at 0 ms with a search time of 1,500 ms, and returns the time of the first check that sends its reply.
+/// Starts a sync at 0 ms with a search time of 1,500 ms, and returns the time of the first check
+/// that sends its reply.
 ///
-/// `reached` are the devices that answer. `checks` are times in milliseconds, each with whether known devices may still
-/// answer.
+/// `reached` are the devices that answer. `checks` are times in milliseconds, each with whether
+/// known devices may still answer.
 fn reply_time(reached: &[u8], checks: &[(u64, bool)]) -> Option<u64> {
     reply_time_with(PeerSearch::AtLeast(ms(1_500)), reached, checks)
 }

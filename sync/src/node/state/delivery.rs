@@ -1,10 +1,12 @@
 //! The way of the user's submitted answers to a facilitator.
 //!
-//! A submission is *saved* on this device, *sent* to a place from which it can reach a facilitator, or *delivered*. A
-//! backup is no such place. Answers that change after a submission are submitted again, and start over.
+//! A submission is *saved* on this device, *sent* to a place from which it can reach a facilitator,
+//! or *delivered*. A backup is no such place. Answers that change after a submission are submitted
+//! again, and start over.
 //!
-//! **Invariant:** a submission is delivered only while a current device of a current facilitator is known to have it,
-//! with every answer that it pins. That knowledge comes from the device itself, by a connection or a signed receipt.
+//! **Invariant:** a submission is delivered only while a current device of a current facilitator is
+//! known to have it, with every answer that it pins. That knowledge comes from the device itself,
+//! by a connection or a signed receipt.
 
 use muster_base::ids::MemberId;
 use muster_model::{
@@ -33,7 +35,8 @@ pub enum DeliveryStage {
     WithColleague(MemberId),
     /// It is in a bundle that the user saved.
     InBundle,
-    /// It is about to leave by itself: a facilitator is connected, or uses a shared folder that works.
+    /// It is about to leave by itself: a facilitator is connected, or uses a shared folder that
+    /// works.
     Leaving,
     /// It is in a shared folder that a facilitator uses.
     InFolder,
@@ -46,15 +49,16 @@ pub fn is_facilitator(member: &Member) -> bool {
     member.removed.is_none() && member.role >= Role::Facilitator
 }
 
-/// Returns whether a submission of `member` has to reach a facilitator: the review is open, or the submission is late
-/// and can still be accepted.
+/// Returns whether a submission of `member` has to reach a facilitator: the review is open, or the
+/// submission is late and can still be accepted.
 pub(in crate::node) fn awaits_submission(review: &Review, member: MemberId) -> bool {
     let has_submitted = || review.lanes.get(&member).is_some_and(|it| it.submitted.is_some());
     review.state == ReviewState::Open && has_submitted()
         || review.late_submissions.contains(&member)
 }
 
-/// Returns the facilitator to whom answers are best sent: the one last heard of with this program's format, or else the most senior.
+/// Returns the facilitator to whom answers are best sent: the one last heard of with this program's
+/// format, or else the most senior.
 pub(in crate::node) fn nearest_facilitator<'a>(
     workspace: &Workspace,
     peers: &(impl Iterator<Item = &'a PeerDevice> + Clone),

@@ -1,7 +1,9 @@
-//! Steps that follow a stored change and have failed, such as deleting the files of erased free text.
+//! Steps that follow a stored change and have failed, such as deleting the files of erased free
+//! text.
 //!
-//! The change can't be taken back, so its command returns no error. The node publishes the step as part of its state
-//! instead, and tries it again every minute. Until it succeeds, a front end must not say that data is gone or protected.
+//! The change can't be taken back, so its command returns no error. The node publishes the step as
+//! part of its state instead, and tries it again every minute. Until it succeeds, a front end must
+//! not say that data is gone or protected.
 
 use std::{
     fmt::Display,
@@ -67,7 +69,8 @@ impl UnfinishedStep {
     }
 }
 
-/// Deletes a file if it exists. It looks first, because a read-only file system refuses to delete even a missing file.
+/// Deletes a file if it exists. It looks first, because a read-only file system refuses to delete
+/// even a missing file.
 pub(in crate::node) fn delete_file(path: &Path) -> io::Result<()> {
     fs::symlink_metadata(path).and_then(|_| fs::remove_file(path)).or_else(folder::ignore_missing)
 }

@@ -1,4 +1,5 @@
-//! The name of a workspace in a sealed file beside its log, so that a command finds it without reading every log.
+//! The name of a workspace in a sealed file beside its log, so that a command finds it without
+//! reading every log.
 
 use std::{fs, io};
 

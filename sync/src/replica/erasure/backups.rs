@@ -1,10 +1,12 @@
-//! The user's consent to erasing free text from their backups, which are the only way back after a thief's order.
+//! The user's consent to erasing free text from their backups, which are the only way back after a
+//! thief's order.
 //!
-//! No consent is needed where a respondent's device erases text that it wrote itself, and that doesn't count. Otherwise every
-//! corrected typo would raise an alarm, and tell a facilitator who took words back.
+//! No consent is needed where a respondent's device erases text that it wrote itself, and that
+//! doesn't count. Otherwise every corrected typo would raise an alarm, and tell a facilitator who
+//! took words back.
 //!
-//! **Invariant:** only a local value counts as consent. A signature of this device doesn't, because a thief may have a
-//! copy of its key.
+//! **Invariant:** only a local value counts as consent. A signature of this device doesn't, because
+//! a thief may have a copy of its key.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,8 +19,8 @@ use crate::{
     store::StoreError,
 };
 
-/// Name of the local value with the orders that the user gave or confirmed on this device, and the envelopes of the
-/// texts that need no consent.
+/// Name of the local value with the orders that the user gave or confirmed on this device, and the
+/// envelopes of the texts that need no consent.
 const CONFIRMED: &str = "confirmed-erasures";
 
 impl Replica {
@@ -53,7 +55,8 @@ impl Replica {
             let Some(ErasureOrder::Texts(order)) = control.erasure_orders.get(&line.op) else {
                 continue;
             };
-            // Devices are compared, not members: the thief of an owner's laptop can admit a device for any member.
+            // Devices are compared, not members: the thief of an owner's laptop can admit a device
+            // for any member.
             let named = order.named().filter_map(|it| hidden.get(&it));
             let own = named.filter(|it| it.entry.author == line.device);
             let own: Vec<_> = own.map(|it| (it.entry.id, it.stream)).collect();
@@ -72,7 +75,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Returns the orders to which the user hasn't agreed, each with the content that no agreed order covers.
+    /// Returns the orders to which the user hasn't agreed, each with the content that no agreed
+    /// order covers.
     pub(crate) fn unconfirmed_orders(&self) -> BTreeMap<EnvelopeId, ErasedContent> {
         let control = self.control();
         let erasures = &self.state.erasures;

@@ -1,7 +1,8 @@
 //! Erasure of the free text that a respondent has replaced by sending a blind review again.
 //!
-//! A sender can't know whether collecting has ended, so Send erases nothing. The device orders the erasure once it sees that
-//! the later answers count. It names only texts that it wrote itself, so that backups follow without asking.
+//! A sender can't know whether collecting has ended, so Send erases nothing. The device orders the
+//! erasure once it sees that the later answers count. It names only texts that it wrote itself, so
+//! that backups follow without asking.
 
 use std::collections::BTreeSet;
 
@@ -16,8 +17,8 @@ use crate::{
     store::StoreError,
 };
 
-/// Name of a local value that lists the reviews in which this device may still have to erase replaced text. It spares
-/// reading the old reviews at each start.
+/// Name of a local value that lists the reviews in which this device may still have to erase
+/// replaced text. It spares reading the old reviews at each start.
 const SENT_REVIEWS: &str = "sent-reviews";
 
 impl Replica {
@@ -33,7 +34,8 @@ impl Replica {
         if reviews.insert(review) { self.store_sent_reviews(&reviews) } else { Ok(()) }
     }
 
-    /// Orders the erasure of this device's texts that counted answers have replaced. Returns whether there were any.
+    /// Orders the erasure of this device's texts that counted answers have replaced. Returns
+    /// whether there were any.
     pub(in crate::replica) fn erase_replaced_text(
         &mut self,
         now: Timestamp,

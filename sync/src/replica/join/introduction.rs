@@ -1,9 +1,10 @@
 //! Introductions: a new member shows its admission to a device that hasn't received it yet.
 //!
-//! An admission counts only with the operations before it and the keys that open them, so an introduction is the latest
-//! part of the control history, as signed records.
+//! An admission counts only with the operations before it and the keys that open them, so an
+//! introduction is the latest part of the control history, as signed records.
 //!
-//! **Invariant:** nothing of an introduction is stored unless it makes its sender a member's device.
+//! **Invariant:** nothing of an introduction is stored unless it makes its sender a member's
+//! device.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -19,22 +20,23 @@ use crate::{
     store::{SqliteStore, StoreError},
 };
 
-/// Record bytes after which an introduction ends. A device that lacks more of the history needs a bundle, a folder or a
-/// member that it knows.
+/// Record bytes after which an introduction ends. A device that lacks more of the history needs a
+/// bundle, a folder or a member that it knows.
 const BUDGET: usize = 1024 * 1024;
 
 #[derive(Serialize, Deserialize)]
 struct Introduction(#[serde(with = "byte_strings")] Vec<Vec<u8>>);
 
 impl Replica {
-    /// Returns the introduction of this device: the envelopes with control keys, then operations from the latest back.
+    /// Returns the introduction of this device: the envelopes with control keys, then operations
+    /// from the latest back.
     pub fn pack_introduction(&mut self) -> Result<Vec<u8>, StoreError> {
         let (records, _looked_up) = self.read_records(&self.control_envelopes(), BUDGET)?;
         Ok(to_postcard(&Introduction(records)))
     }
 
-    /// Stores the records of `introduction` if they show that the network key `sender` is a member's. Returns whether
-    /// it is one now.
+    /// Stores the records of `introduction` if they show that the network key `sender` is a
+    /// member's. Returns whether it is one now.
     pub fn accept_introduction(
         &mut self,
         sender: &[u8; 32],
@@ -85,7 +87,8 @@ impl Replica {
             .any(|(_, it)| it.endpoint == *endpoint && it.recorder.is_none())
     }
 
-    /// Returns the envelopes of the control history and its keys. Operations come last, the latest of them first.
+    /// Returns the envelopes of the control history and its keys. Operations come last, the latest
+    /// of them first.
     pub(super) fn control_envelopes(&self) -> Vec<EnvelopeId> {
         let operations = || self.control().log.iter().rev().map(|it| it.op);
         let folded: BTreeSet<EnvelopeId> = operations().collect();

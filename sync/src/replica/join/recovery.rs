@@ -1,11 +1,11 @@
 //! The recovery code: restoring a workspace with it, and replacing it.
 //!
-//! The code has a copy of the control key and the group key. A device on which it is entered opens these copies, and
-//! writes copies for itself, so that the code needn't be stored. Its admission is an operation that the code signed.
-//! The device writes that itself, or asks a member's device to.
+//! The code has a copy of the control key and the group key. A device on which it is entered opens
+//! these copies, and writes copies for itself, so that the code needn't be stored. Its admission is
+//! an operation that the code signed. The device writes that itself, or asks a member's device to.
 //!
-//! **Invariant:** a former owner's code opens nothing that is written after their removal or demotion. The code is
-//! replaced first, and that retires every key.
+//! **Invariant:** a former owner's code opens nothing that is written after their removal or
+//! demotion. The code is replaced first, and that retires every key.
 
 use std::collections::BTreeSet;
 
@@ -42,7 +42,8 @@ use crate::{
 
 /// Name of a local value with the public key of the recovery code that the user last entered.
 const ENTERED_CODE: &str = "entered-code";
-/// Name of a local value with the public key of a recovery code that this device made, and showed to no user.
+/// Name of a local value with the public key of a recovery code that this device made, and showed
+/// to no user.
 const DISCARDED_CODE: &str = "discarded-code";
 
 const NO_PROOF: &str = "the proof that you hold the recovery code does not hold";
@@ -144,7 +145,8 @@ impl Replica {
         Ok(JoinAnswer::Restorable(self.restore_preview()))
     }
 
-    /// Returns whether the recovery code with the public key `key` has been replaced by another one.
+    /// Returns whether the recovery code with the public key `key` has been replaced by another
+    /// one.
     pub fn is_code_replaced(&self, key: &[u8; 32]) -> bool {
         matches!(self.control().recovery_code(key), Some(RecoveryCodeStatus::Replaced))
     }
@@ -158,8 +160,8 @@ impl Replica {
         }
     }
 
-    /// Opens everything that is sealed for `code`, also what arrives later in this run. The next due operations keep
-    /// these keys for this device.
+    /// Opens everything that is sealed for `code`, also what arrives later in this run. The next
+    /// due operations keep these keys for this device.
     pub fn enter_recovery_code(&mut self, code: &RecoverySecret) -> Result<(), StoreError> {
         self.store.set_local_value(ENTERED_CODE, code.device_id().as_bytes())?;
         self.recovery = Some(code.identity());
@@ -216,7 +218,8 @@ impl Replica {
         closed
     }
 
-    /// Admits the device of `request`, which has the recovery code, as one of `owner`. It may be this device.
+    /// Admits the device of `request`, which has the recovery code, as one of `owner`. It may be
+    /// this device.
     pub fn admit_with_code(
         &mut self,
         request: &JoinRequest,
@@ -241,8 +244,8 @@ impl Replica {
         })
     }
 
-    /// Makes this device's member an owner, and opens what is sealed for the code. Fails if the code doesn't belong to
-    /// this workspace or was replaced.
+    /// Makes this device's member an owner, and opens what is sealed for the code. Fails if the
+    /// code doesn't belong to this workspace or was replaced.
     pub fn recover_ownership(&mut self, code: &RecoverySecret, now: Timestamp) -> WriteResult {
         self.check_code(code.device_id().as_bytes())?;
         let control = self.control();
@@ -258,8 +261,9 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Returns whether this device was restored, and holds envelopes that it can open only with the recovery code. The
-    /// lost device changed the keys after the copy was made. A device that has left isn't meant to open them.
+    /// Returns whether this device was restored, and holds envelopes that it can open only with the
+    /// recovery code. The lost device changed the keys after the copy was made. A device that has
+    /// left isn't meant to open them.
     pub(in crate::replica) fn needs_recovery_code(&self) -> bool {
         let control = self.control();
         let mark = control.marks.get(&self.identity.device_id());
@@ -285,8 +289,9 @@ impl Replica {
         })
     }
 
-    /// Replaces the recovery code if `member`, who is about to lose their role, is an owner. The new code is kept for
-    /// [`Self::take_new_recovery_code`], unless that member is the user; the other owners are then asked to make one.
+    /// Replaces the recovery code if `member`, who is about to lose their role, is an owner. The
+    /// new code is kept for [`Self::take_new_recovery_code`], unless that member is the user; the
+    /// other owners are then asked to make one.
     pub(in crate::replica) fn replace_code_of(
         &mut self,
         key: &SealingKey,

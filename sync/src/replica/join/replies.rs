@@ -194,7 +194,8 @@ impl Replica {
         Ok(RequestFile::seal(&sitting.request, self.crypto.random_bytes()?))
     }
 
-    /// Returns the request file of the sitting. After a submission it has the reply, with the attached `files`.
+    /// Returns the request file of the sitting. After a submission it has the reply, with the
+    /// attached `files`.
     pub fn pack_reply(
         &mut self,
         files: &[Vec<u8>],
@@ -237,7 +238,8 @@ impl Replica {
         Ok(file.encode())
     }
 
-    /// Opens the reply in `file`, which holds `request`; `None` if it has none that this device may read.
+    /// Opens the reply in `file`, which holds `request`; `None` if it has none that this device may
+    /// read.
     ///
     /// # Errors
     ///
@@ -299,8 +301,9 @@ impl Replica {
         self.state.device_logs.log_head(device).seq >= claim.length
     }
 
-    /// Adds the reply of a waiting or admitted device to the log, from which [`Self::write_due_operations`] delivers it.
-    /// Returns whether it is there, and still to be delivered.
+    /// Adds the reply of a waiting or admitted device to the log, from which
+    /// [`Self::write_due_operations`] delivers it. Returns whether it is there, and still to be
+    /// delivered.
     pub fn keep_reply(&mut self, opened: &OpenedReply, now: Timestamp) -> Result<bool, WriteError> {
         let reply = &opened.reply;
         let device = opened.reply.card.device;
@@ -348,7 +351,8 @@ impl Replica {
         quota.count_record(None, bytes)
     }
 
-    /// Delivers the latest reply of each admitted device, unless it is settled. Returns whether anything was written.
+    /// Delivers the latest reply of each admitted device, unless it is settled. Returns whether
+    /// anything was written.
     pub(in crate::replica) fn deliver_replies(
         &mut self,
         now: Timestamp,

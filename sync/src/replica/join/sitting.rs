@@ -1,8 +1,10 @@
-//! A *sitting*: the time from opening an invitation to the admission, in which the device can already answer.
+//! A *sitting*: the time from opening an invitation to the admission, in which the device can
+//! already answer.
 //!
-//! Its log is the real log of the workspace, and its levels and free text are ordinary envelopes, under keys that it derives.
-//! Only the control history is missing. Until the genesis arrives, the replica is *provisional*: it folds a small history
-//! that it makes up from the ticket. So nothing has to be copied when the device is admitted.
+//! Its log is the real log of the workspace, and its levels and free text are ordinary envelopes,
+//! under keys that it derives. Only the control history is missing. Until the genesis arrives, the
+//! replica is *provisional*: it folds a small history that it makes up from the ticket. So nothing
+//! has to be copied when the device is admitted.
 //!
 //! **Invariant:** the made-up operations are never signed, stored in the log or sent.
 
@@ -74,16 +76,17 @@ impl Sitting {
         Self { ticket, questionnaire, request, began: now, submissions: Vec::new() }
     }
 
-    /// Returns whether opening `ticket` as `name` would turn this device into another person's. It may have been accepted
-    /// as the first one already, whose name all its answers would then have.
+    /// Returns whether opening `ticket` as `name` would turn this device into another person's. It
+    /// may have been accepted as the first one already, whose name all its answers would then have.
     pub(crate) fn is_for_other_person(&self, ticket: &Ticket, name: &str) -> bool {
         let is_same_invitee = is_same_name(&self.ticket.heading.invitee, &ticket.heading.invitee);
         let corrects_name = is_same_invitee && self.submissions.is_empty();
         !corrects_name && !is_same_name(&self.request.name, name)
     }
 
-    /// Takes over the answers of an `earlier` sitting. They go to other readers only when the user submits them again.
-    /// The questions of another review wait for the admission, unless it is a later one of the same series.
+    /// Takes over the answers of an `earlier` sitting. They go to other readers only when the user
+    /// submits them again. The questions of another review wait for the admission, unless it is a
+    /// later one of the same series.
     fn continue_from(&mut self, earlier: &Self) {
         let Some(old) = &earlier.questionnaire else { return };
         self.questionnaire.take_if(|it| it.review != old.review && !it.follows(old));
@@ -110,7 +113,8 @@ impl Sitting {
         MemberId::of_first_device(self.first_device())
     }
 
-    /// Returns the id of a made-up operation. It changes with the request, which then has to be sent again.
+    /// Returns the id of a made-up operation. It changes with the request, which then has to be
+    /// sent again.
     fn operation_id(&self, op: &ControlOp) -> EnvelopeId {
         let mut bytes: [u8; 32] = blake3::hash(&to_postcard(&(&self.request, op))).into();
         if matches!(op, ControlOp::Genesis { .. }) {
@@ -123,7 +127,8 @@ impl Sitting {
         EnvelopeId::from_bytes(bytes)
     }
 
-    /// Makes up the inviter's operations, from the genesis to the admission, and returns them with their author.
+    /// Makes up the inviter's operations, from the genesis to the admission, and returns them with
+    /// their author.
     fn opening(&self, identity: &Identity, dimensions: Vec<NodeId>) -> (DeviceId, Vec<ControlOp>) {
         let TicketHeading { workspace, inviter, .. } = self.ticket.heading.clone();
         let [host, recovery] = [0, 1]
@@ -209,8 +214,8 @@ impl Sitting {
 }
 
 impl Ticket {
-    /// Returns a copy that brings a shipped framework along, so that its questions open in a Muster with another edition. It
-    /// is too long to be pasted.
+    /// Returns a copy that brings a shipped framework along, so that its questions open in a Muster
+    /// with another edition. It is too long to be pasted.
     #[must_use]
     pub fn with_framework(&self) -> Self {
         match self.questionnaire.as_deref().and_then(Questionnaire::with_pack) {
@@ -221,7 +226,8 @@ impl Ticket {
 }
 
 impl Questionnaire {
-    /// Returns whether it is for a later review of the same series as `other`. Only the due dates tell their order.
+    /// Returns whether it is for a later review of the same series as `other`. Only the due dates
+    /// tell their order.
     fn follows(&self, other: &Self) -> bool {
         self.assessment == other.assessment && self.due.is_some() && self.due >= other.due
     }
@@ -294,7 +300,8 @@ impl Replica {
         Ok(Ticket { heading, questionnaire, ..ticket })
     }
 
-    /// Describes the latest open review with questions for the holder of `invite`, if the user is a facilitator.
+    /// Describes the latest open review with questions for the holder of `invite`, if the user is a
+    /// facilitator.
     fn questionnaire_for(
         &mut self,
         invite: &Invite,
@@ -365,7 +372,8 @@ impl Replica {
         EnvelopeId::from_bytes(*self.workspace.as_bytes())
     }
 
-    /// Opens an invitation. The answers to an earlier one stay. In a later review, they are filled in and not yet sent.
+    /// Opens an invitation. The answers to an earlier one stay. In a later review, they are filled
+    /// in and not yet sent.
     pub fn begin_sitting(&mut self, mut sitting: Sitting) -> Result<(), WriteError> {
         let now = sitting.began;
         let earlier_review = self.review_of_sitting();
@@ -416,7 +424,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Reads the sitting, which another process may have changed. Adds its keys and pack, and its history while that is needed.
+    /// Reads the sitting, which another process may have changed. Adds its keys and pack, and its
+    /// history while that is needed.
     pub(in crate::replica) fn read_sitting(&mut self) -> Result<(), StoreError> {
         if self.has_genesis() && self.state.sitting.is_none() {
             return Ok(());
@@ -435,7 +444,8 @@ impl Replica {
         }
         let has_genesis = self.store.read_record(self.genesis_id())?.is_some();
         if !has_genesis && !self.is_provisional() {
-            // Made-up admissions have no proofs. These views are discarded when the real history arrives.
+            // Made-up admissions have no proofs. These views are discarded when the real history
+            // arrives.
             let proofs = Arc::new(|_: &JoinClaim<'_>| true);
             self.state.views =
                 WorkspaceViews::new(self.workspace, self.identity.device_id(), proofs);
@@ -465,8 +475,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Adds the keys of a sitting that has ended. No other device may have the replaced ones, and this one has to read
-    /// their text to erase it.
+    /// Adds the keys of a sitting that has ended. No other device may have the replaced ones, and
+    /// this one has to read their text to erase it.
     fn read_replaced_reply_keys(&mut self) -> Result<(), StoreError> {
         let last: u32 = self.read_sealed_value(REPLY_GENERATION)?;
         if last > 0
@@ -483,7 +493,8 @@ impl Replica {
         }
     }
 
-    /// Adds the pack of the invitation if the log lacks one. The admission arrives before the packs do.
+    /// Adds the pack of the invitation if the log lacks one. The admission arrives before the packs
+    /// do.
     pub(in crate::replica) fn read_invitation_pack(&mut self) -> Result<(), StoreError> {
         if self
             .control()
@@ -546,8 +557,9 @@ impl Replica {
         sitting.submissions.last().map(|it| (it.review, sitting.submission_id(it)))
     }
 
-    /// Once this device is admitted, announces and submits all that no facilitator has delivered for it. In a closed
-    /// review that waits for a correction. Returns whether the sitting has ended.
+    /// Once this device is admitted, announces and submits all that no facilitator has delivered
+    /// for it. In a closed review that waits for a correction. Returns whether the sitting has
+    /// ended.
     pub(in crate::replica) fn finish_sitting(
         &mut self,
         now: Timestamp,
@@ -609,8 +621,9 @@ impl Replica {
         Ok(())
     }
 
-    /// Gives the answers again as `me`. The user gave them as a new person and was then invited as that member, so
-    /// their envelopes belong to no lane. What the member has answered since on another device stays.
+    /// Gives the answers again as `me`. The user gave them as a new person and was then invited as
+    /// that member, so their envelopes belong to no lane. What the member has answered since on
+    /// another device stays.
     fn repeat_sitting(
         &mut self,
         sitting: &Sitting,

@@ -1,10 +1,11 @@
 //! Handing out the keys of the [key rule](super::rule).
 //!
-//! Every reader gets a copy of the current control key and group key, and links lead from these to all older ones. A
-//! personal key is wrapped for the group key and for its member's devices. Any holder serves the readers that lack a key.
+//! Every reader gets a copy of the current control key and group key, and links lead from these to
+//! all older ones. A personal key is wrapped for the group key and for its member's devices. Any
+//! holder serves the readers that lack a key.
 //!
-//! **Invariant:** a key is passed on only once its operation has been read. So the sender knows every removal that the
-//! key's maker knew.
+//! **Invariant:** a key is passed on only once its operation has been read. So the sender knows
+//! every removal that the key's maker knew.
 
 use std::collections::BTreeSet;
 
@@ -41,8 +42,8 @@ use crate::{
 const KEYS_PER_ENVELOPE: usize = 300;
 
 impl Replica {
-    /// Writes the *due* operations: those that a device writes automatically, because other members need them. Returns
-    /// whether anything was written.
+    /// Writes the *due* operations: those that a device writes automatically, because other members
+    /// need them. Returns whether anything was written.
     pub fn write_due_operations(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         self.commit_applied_heads()?;
         if self.control().is_undecided() || self.is_provisional() {
@@ -63,8 +64,8 @@ impl Replica {
         Ok(self.erase_replaced_text(now)? || wrote)
     }
 
-    /// Reports to all members, once for each key, that this device can open no copy of it. A member who has the key
-    /// sends it again.
+    /// Reports to all members, once for each key, that this device can open no copy of it. A member
+    /// who has the key sends it again.
     fn write_complaint(&mut self) -> Result<bool, WriteError> {
         let device = self.identity.device_id();
         let next = if self.is_device_removed() { None } else { self.state.keys.next_complaint() };
@@ -75,8 +76,8 @@ impl Replica {
         Ok(true)
     }
 
-    /// Sends keys to the readers that lack them. A facilitator also replaces retired keys at once, so that others needn't.
-    /// Returns whether anything was written.
+    /// Sends keys to the readers that lack them. A facilitator also replaces retired keys at once,
+    /// so that others needn't. Returns whether anything was written.
     fn write_due_keys(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         let before = self.state.keys.revision(&self.state.views);
         if self.me().is_none() || self.state.keys.passed_on_at == Some(before) {
@@ -101,7 +102,8 @@ impl Replica {
         Ok(self.state.keys.revision(&self.state.views) != before)
     }
 
-    /// Returns the copies of the current control key and group key that their readers lack, and the missing links.
+    /// Returns the copies of the current control key and group key that their readers lack, and the
+    /// missing links.
     pub(super) fn missing_shared_keys(&self) -> Result<KeysPayload, WriteError> {
         let control = self.control();
         let keys = &self.state.keys;
@@ -130,7 +132,8 @@ impl Replica {
         Ok(payload)
     }
 
-    /// Links `key` to those of the `older` keys that it doesn't lead to yet. They are given with the latest first.
+    /// Links `key` to those of the `older` keys that it doesn't lead to yet. They are given with
+    /// the latest first.
     fn missing_links(
         &self,
         key: &SealingKey,
@@ -167,13 +170,15 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Returns the key of `label`, if it is here, the label is true and its operation has been read.
+    /// Returns the key of `label`, if it is here, the label is true and its operation has been
+    /// read.
     pub(super) fn key_with_label(&self, label: &KeyLabel) -> Option<&ContentKey> {
         self.control().keys_named_by(label.after)?;
         self.state.keys.keyring.get(&label.key).filter(|it| label.is_made_with(it))
     }
 
-    /// Returns copies of the personal keys that the current group key, or a device of their member, doesn't lead to.
+    /// Returns copies of the personal keys that the current group key, or a device of their member,
+    /// doesn't lead to.
     fn missing_personal_keys(&self) -> Vec<PersonalKeyPayload> {
         let control = self.control();
         let keys = &self.state.keys;
@@ -207,8 +212,8 @@ impl Replica {
             .collect()
     }
 
-    /// Returns whether the user reads what the key seals, and others may need a copy. Keys that a former member makes up cause
-    /// no work.
+    /// Returns whether the user reads what the key seals, and others may need a copy. Keys that a
+    /// former member makes up cause no work.
     fn looks_after(&self, received: &ReceivedLabel) -> bool {
         let KeyLabel { key, content, .. } = received.label;
         let is_reader =
@@ -224,8 +229,8 @@ impl Replica {
             }
     }
 
-    /// Wraps a personal key for its readers, except `holders`. While there is no group key, the facilitators' devices take
-    /// its place.
+    /// Wraps a personal key for its readers, except `holders`. While there is no group key, the
+    /// facilitators' devices take its place.
     fn personal_copies(
         &self,
         label: KeyLabel,
@@ -288,7 +293,8 @@ impl Replica {
     }
 }
 
-/// Returns whether `device` belongs or belonged to a member who was a facilitator or an owner at some time.
+/// Returns whether `device` belongs or belonged to a member who was a facilitator or an owner at
+/// some time.
 pub(in crate::replica) fn was_facilitator(control: &ControlState, device: &DeviceId) -> bool {
     let roles = control.member_id_of(device).and_then(|it| control.role_histories.get(&it));
     roles.is_some_and(|roles| {
@@ -297,7 +303,8 @@ pub(in crate::replica) fn was_facilitator(control: &ControlState, device: &Devic
     })
 }
 
-/// Encrypts `key` for each device. A device whose public encryption key (`recipient`) is invalid gets no copy.
+/// Encrypts `key` for each device. A device whose public encryption key (`recipient`) is invalid
+/// gets no copy.
 fn wrap_key_for_devices<'a>(
     crypto: &dyn CryptoProvider,
     key: &ContentKey,

@@ -1,5 +1,6 @@
-//! Lane keys in the control history. A member *announces* the keys under which their levels count. Once a review is no longer
-//! secret, the keys are *published*: an operation holds the key itself, for all members.
+//! Lane keys in the control history. A member *announces* the keys under which their levels count.
+//! Once a review is no longer secret, the keys are *published*: an operation holds the key itself,
+//! for all members.
 
 use muster_base::{
     ids::{EnvelopeId, KeyId, MemberId, ReviewId},
@@ -20,8 +21,8 @@ use crate::{
 };
 
 impl Replica {
-    /// Returns the key with which to seal new answers of `me`, and announces it if needed. Adds the written operations
-    /// to `ids`. Fails if `me` can't answer in `review`.
+    /// Returns the key with which to seal new answers of `me`, and announces it if needed. Adds the
+    /// written operations to `ids`. Fails if `me` can't answer in `review`.
     pub(in crate::replica) fn lane_key(
         &mut self,
         review: ReviewId,
@@ -40,8 +41,8 @@ impl Replica {
         if self.is_provisional() {
             return Ok(key);
         }
-        // A new answer builds on those from the member's other devices. If one is revoked, its announcements may become
-        // void, so this device repeats them.
+        // A new answer builds on those from the member's other devices. If one is revoked, its
+        // announcements may become void, so this device repeats them.
         let needed: Vec<_> = self.keys_of_lane(review, me).chain([&*key]).cloned().collect();
         for it in &needed {
             if !self.state.keys.has_announced(self.identity.device_id(), review, me, &it.id()) {
@@ -103,8 +104,8 @@ impl Replica {
         self.write_op(ControlOp::LaneKey { review, member, key: key.id(), open }, now)
     }
 
-    /// Writes the announcements and submissions that are due for this device or one of its stand-ins. Returns whether
-    /// there were any.
+    /// Writes the announcements and submissions that are due for this device or one of its
+    /// stand-ins. Returns whether there were any.
     pub(in crate::replica) fn write_due_for_lanes(
         &mut self,
         author: &Identity,
@@ -133,7 +134,8 @@ impl Replica {
         Ok(!keys.is_empty() || !submissions.is_empty())
     }
 
-    /// Returns the keys that the author of a reveal lacked: those of `me`, and for a facilitator all.
+    /// Returns the keys that the author of a reveal lacked: those of `me`, and for a facilitator
+    /// all.
     fn keys_to_publish(&self, me: MemberId) -> Vec<(ReviewId, MemberId, ContentKey)> {
         let mut due = Vec::new();
         let is_facilitator = self.my_role() >= Some(Role::Facilitator);
@@ -152,8 +154,8 @@ impl Replica {
 
     /// Returns the keys whose announcement by this device is void.
     ///
-    /// For example, Ben answers offline while he is demoted to observer. When he becomes a respondent again, his answers
-    /// count, and the others need the key.
+    /// For example, Ben answers offline while he is demoted to observer. When he becomes a
+    /// respondent again, his answers count, and the others need the key.
     fn keys_to_repeat(&self, me: MemberId) -> Vec<(ReviewId, MemberId, ContentKey)> {
         let control = self.control();
         let keys = &self.state.keys;

@@ -1,7 +1,7 @@
 //! The keys that this device has, and the devices known to have them.
 //!
-//! A *copy* (or *wrap*) is a key encrypted for one device or for a group key. A *link* is an older key encrypted with a
-//! newer one. Only the receiver can tell whether either is valid.
+//! A *copy* (or *wrap*) is a key encrypted for one device or for a group key. A *link* is an older
+//! key encrypted with a newer one. Only the receiver can tell whether either is valid.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -63,7 +63,8 @@ pub(in crate::replica) struct ReceivedKeys {
     complaints: BTreeSet<(KeyId, DeviceId)>,
     /// Senders of copies that don't open on this device, by key.
     broken_copies: BTreeMap<KeyId, BTreeSet<DeviceId>>,
-    /// Lane keys by the announcing device, the review and the lane's member. Includes void announcements.
+    /// Lane keys by the announcing device, the review and the lane's member. Includes void
+    /// announcements.
     pub(in crate::replica) announcements: BTreeMap<(DeviceId, ReviewId, MemberId), BTreeSet<KeyId>>,
     /// Lane keys that are here because the history announces or publishes them.
     grants: BTreeSet<Grant>,
@@ -87,8 +88,8 @@ enum Grant {
 }
 
 impl ReceivedKeys {
-    /// Begins with the key of the keys stream. Every device derives it from the workspace's id, so that a new device
-    /// can reach the copies meant for it.
+    /// Begins with the key of the keys stream. Every device derives it from the workspace's id, so
+    /// that a new device can reach the copies meant for it.
     pub(in crate::replica) fn new(workspace: WorkspaceId, identity: &Identity) -> Self {
         let mut keys = Self {
             device: identity.device_id(),
@@ -183,8 +184,8 @@ impl ReceivedKeys {
         self.made_here.get(&content).into_iter().flatten().rev()
     }
 
-    /// Opens the new copies and links of control and group keys. The latest copy comes first, because links are
-    /// quicker to open.
+    /// Opens the new copies and links of control and group keys. The latest copy comes first,
+    /// because links are quicker to open.
     pub(in crate::replica) fn open_shared_keys(&mut self, crypto: &dyn CryptoProvider) {
         if std::mem::take(&mut self.has_new_links) {
             self.follow_links(self.links.keys().copied().collect());
@@ -216,7 +217,8 @@ impl ReceivedKeys {
         }
     }
 
-    /// Adds the published lane keys to the key ring, and the copies of personal keys that this device can open.
+    /// Adds the published lane keys to the key ring, and the copies of personal keys that this
+    /// device can open.
     pub(in crate::replica) fn collect_personal_keys(
         &mut self,
         crypto: &Arc<dyn CryptoProvider>,
@@ -256,8 +258,9 @@ impl ReceivedKeys {
         }
     }
 
-    /// Returns whether the key of `label` may be used for reading. A lane key has to be announced, so that all devices get
-    /// the same result. A member who was removed without knowing it still reads their own answers.
+    /// Returns whether the key of `label` may be used for reading. A lane key has to be announced,
+    /// so that all devices get the same result. A member who was removed without knowing it still
+    /// reads their own answers.
     fn take_grant(&mut self, label: &KeyLabel, control: &ControlState) -> bool {
         let Personal::Levels(review, member) = label.content else { return true };
         if self.has_announced(self.device, review, member, &label.key) {
@@ -281,7 +284,8 @@ impl ReceivedKeys {
         self.checked_at != revision
     }
 
-    /// Returns `key` and all older keys that its links lead to. Links that can't be decrypted are ignored.
+    /// Returns `key` and all older keys that its links lead to. Links that can't be decrypted are
+    /// ignored.
     pub(super) fn linked_from(&self, key: KeyId) -> BTreeSet<KeyId> {
         let mut out = BTreeSet::new();
         let mut to_visit = vec![key];
@@ -297,7 +301,8 @@ impl ReceivedKeys {
         out
     }
 
-    /// Returns the devices and keys that lead to `key`, as the senders claim for which `is_trusted` holds.
+    /// Returns the devices and keys that lead to `key`, as the senders claim for which `is_trusted`
+    /// holds.
     pub(in crate::replica) fn holders(
         &self,
         key: KeyId,
@@ -323,8 +328,8 @@ impl ReceivedKeys {
         self.holders(key, |_| true).contains(&Holder::Device(device))
     }
 
-    /// Returns whether this device should send `key` to `device`: no trusted sender has done so, or `device` complained
-    /// about the copies of others.
+    /// Returns whether this device should send `key` to `device`: no trusted sender has done so, or
+    /// `device` complained about the copies of others.
     pub(super) fn should_send(
         &self,
         key: KeyId,
@@ -337,7 +342,8 @@ impl ReceivedKeys {
         })
     }
 
-    /// Returns the keys of which this device was sent only copies that don't open, with their senders.
+    /// Returns the keys of which this device was sent only copies that don't open, with their
+    /// senders.
     pub(in crate::replica) fn keys_with_broken_copies(
         &self,
     ) -> impl Iterator<Item = (KeyId, &BTreeSet<DeviceId>)> {
@@ -345,8 +351,8 @@ impl ReceivedKeys {
         broken.filter(move |(key, _)| !self.keyring.contains(key))
     }
 
-    /// Returns the next key that this device should complain about. Complaints are limited per sender, so that
-    /// an attacker can't make this device write endlessly by sending broken copies.
+    /// Returns the next key that this device should complain about. Complaints are limited per
+    /// sender, so that an attacker can't make this device write endlessly by sending broken copies.
     pub(super) fn next_complaint(&self) -> Option<KeyId> {
         let has_complained = |key: &KeyId| self.complaints.contains(&(*key, self.device));
         let is_below_limit = |sender: &DeviceId| {

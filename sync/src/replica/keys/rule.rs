@@ -9,8 +9,9 @@
 //! The recovery code holds what an owner does.
 //!
 //! **Invariant:** a key seals only once its operation has been read, and until that is
-//! [retired](muster_model::control::fold::NamedKeys::is_retired). Otherwise the writer makes a new one, in any role. So content
-//! opens only for devices that may read in the writer's history, or in one that extends it.
+//! [retired](muster_model::control::fold::NamedKeys::is_retired). Otherwise the writer makes a new
+//! one, in any role. So content opens only for devices that may read in the writer's history, or in
+//! one that extends it.
 
 use std::ops::Deref;
 
@@ -99,7 +100,8 @@ impl Replica {
         key.cloned().map(SealingKey)
     }
 
-    /// Returns the [usable key](Self::usable_key) for `audience`. If there is none, makes one in the open transaction.
+    /// Returns the [usable key](Self::usable_key) for `audience`. If there is none, makes one in
+    /// the open transaction.
     pub(in crate::replica) fn sealing_key(
         &mut self,
         audience: Audience,
@@ -124,8 +126,8 @@ impl Replica {
         Ok(self.usable_key(audience).ok_or(Refusal::NoKey)?)
     }
 
-    /// A device that is no member's can't name a key. It seals a reply with keys of its own, and its recovery with the last
-    /// control key.
+    /// A device that is no member's can't name a key. It seals a reply with keys of its own, and
+    /// its recovery with the last control key.
     fn key_before_admission(&self, audience: Audience) -> Option<SealingKey> {
         let key = match audience {
             Audience::Members => {
@@ -148,7 +150,8 @@ impl Replica {
         (SharedKeys::derive(key.clone(), named.maker).control.id() == named.control).then_some(key)
     }
 
-    /// Makes sure that the keys of this device's role are usable, and that all their readers have them.
+    /// Makes sure that the keys of this device's role are usable, and that all their readers have
+    /// them.
     pub(in crate::replica) fn renew_keys(&mut self, now: Timestamp) -> WriteResult {
         self.run_as(&self.own_identity.clone(), |it| {
             match it.my_role() {

@@ -1,8 +1,9 @@
 //! The log of each device: the chain of envelopes that it wrote, each naming the previous one.
 //!
-//! **Invariant:** an envelope is accepted once, and only after its author's previous one. If a log forks (an old backup
-//! was restored, a machine was cloned), both branches are accepted and the fork is reported. Lanes, dossiers and packs are
-//! read from accepted envelopes only; the control history is read as soon as it arrives.
+//! **Invariant:** an envelope is accepted once, and only after its author's previous one. If a log
+//! forks (an old backup was restored, a machine was cloned), both branches are accepted and the
+//! fork is reported. Lanes, dossiers and packs are read from accepted envelopes only; the control
+//! history is read as soon as it arrives.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -65,7 +66,8 @@ impl LogWriter<'_> {
     }
 }
 
-/// The ends of every device's log, and the envelopes that wait behind gaps. The views keep the accepted envelopes.
+/// The ends of every device's log, and the envelopes that wait behind gaps. The views keep the
+/// accepted envelopes.
 #[derive(Debug, Default)]
 pub(in crate::replica) struct DeviceLogs {
     /// Envelopes that nothing follows in their author's log: one, or one for each branch of a fork.
@@ -79,8 +81,8 @@ pub(in crate::replica) struct DeviceLogs {
 }
 
 impl DeviceLogs {
-    /// Adds an envelope. Returns the envelopes that are accepted now, each after its predecessor, and links them in
-    /// `views`.
+    /// Adds an envelope. Returns the envelopes that are accepted now, each after its predecessor,
+    /// and links them in `views`.
     pub(in crate::replica) fn add_envelope(
         &mut self,
         envelope: VerifiedEnvelope,
@@ -124,15 +126,16 @@ impl DeviceLogs {
         ends.and_then(BTreeSet::last).copied().unwrap_or(LogHead::EMPTY)
     }
 
-    /// Returns the ends of `device`'s log. An operation behind a gap is one too: its hash vouches for the missing
-    /// envelopes, so they count with it.
+    /// Returns the ends of `device`'s log. An operation behind a gap is one too: its hash vouches
+    /// for the missing envelopes, so they count with it.
     pub(in crate::replica) fn branch_ends(&self, device: DeviceId) -> Vec<EnvelopeId> {
         let accepted = self.branch_ends.get(&device).into_iter().flatten();
         let behind_gap = self.last_control.get(&device).filter(|_| self.has_gap(device));
         accepted.chain(behind_gap).map(|it| it.id).collect()
     }
 
-    /// Returns whether envelopes are missing that `device` wrote before its latest operation or key.
+    /// Returns whether envelopes are missing that `device` wrote before its latest operation or
+    /// key.
     pub(in crate::replica) fn has_gap(&self, device: DeviceId) -> bool {
         self.last_control.get(&device).is_some_and(|it| it.seq > self.log_head(device).seq)
     }

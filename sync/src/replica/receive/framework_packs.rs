@@ -1,5 +1,5 @@
-//! Framework packs in envelopes: each is split into compressed parts that fit an envelope, and reassembled by the
-//! receiver.
+//! Framework packs in envelopes: each is split into compressed parts that fit an envelope, and
+//! reassembled by the receiver.
 
 use std::{collections::BTreeMap, sync::Arc};
 

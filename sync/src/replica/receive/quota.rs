@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use muster_base::ids::DeviceId;
 
-/// Most record bytes of one member's device. A person who sends 1,200 answers one by one needs 0.6 MB.
+/// Most record bytes of one member's device. A person who sends 1,200 answers one by one needs 0.6
+/// MB.
 const MAX_PER_DEVICE: u64 = 64 * 1024 * 1024;
-/// Most record bytes of all unknown devices together. Their records may arrive before the operation that admits them.
+/// Most record bytes of all unknown devices together. Their records may arrive before the operation
+/// that admits them.
 const MAX_UNKNOWN: u64 = 32 * 1024 * 1024;
 
 #[derive(Debug)]
@@ -24,8 +26,9 @@ impl Default for StorageQuota {
 }
 
 impl StorageQuota {
-    /// Returns a scratch copy for checking one batch of records. In it, the usage of all devices that aren't `is_known`
-    /// (never admitted) is summed up under `None`, because they share one quota.
+    /// Returns a scratch copy for checking one batch of records. In it, the usage of all devices
+    /// that aren't `is_known` (never admitted) is summed up under `None`, because they share one
+    /// quota.
     pub(in crate::replica) fn for_batch(&self, is_known: impl Fn(&DeviceId) -> bool) -> Self {
         let mut batch = Self { used: BTreeMap::new(), ..*self };
         for (author, used) in &self.used {
@@ -35,7 +38,8 @@ impl StorageQuota {
         batch
     }
 
-    /// Counts a record of `author`, or of an unknown device. Returns whether it is within the quota.
+    /// Counts a record of `author`, or of an unknown device. Returns whether it is within the
+    /// quota.
     pub(in crate::replica) fn count_record(
         &mut self,
         author: Option<DeviceId>,

@@ -1,7 +1,8 @@
-//! The side that this device keeps to in a [dispute](muster_model::control::fold::Dispute) between owners.
+//! The side that this device keeps to in a [dispute](muster_model::control::fold::Dispute) between
+//! owners.
 //!
-//! **Invariant:** the heads of the history are stored as *applied* before, or together with, anything that this device
-//! writes on top of them. Only its user takes them back.
+//! **Invariant:** the heads of the history are stored as *applied* before, or together with,
+//! anything that this device writes on top of them. Only its user takes them back.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +25,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Returns the heads that are due to be stored. A device takes no side before its admission has arrived.
+    /// Returns the heads that are due to be stored. A device takes no side before its admission has
+    /// arrived.
     fn unstored_heads(&self) -> Option<&BTreeSet<EnvelopeId>> {
         let control = self.control();
         let has_side = self.me().is_some() && !control.is_undecided() && !self.is_provisional();
@@ -50,7 +52,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Follows the side that begins with `claim`, or confirms the current one, and notes that in its history.
+    /// Follows the side that begins with `claim`, or confirms the current one, and notes that in
+    /// its history.
     pub(in crate::replica) fn choose_side(
         &mut self,
         claim: Option<EnvelopeId>,

@@ -176,7 +176,8 @@ fn missing_content_of_an_answer_is_requested_until_it_arrives() {
 fn an_answer_without_content_is_synced_so_that_later_ones_can_be_read() {
     let (mut ana, mut ben, _) = closed_review();
     let id = ana.workspace();
-    // After these answers, their authors wrote other envelopes. Then all copies of the answers were lost.
+    // After these answers, their authors wrote other envelopes. Then all copies of the answers were
+    // lost.
     let strip = |record: &Vec<u8>| {
         SealedEnvelope::parse(record)
             .unwrap()
@@ -196,7 +197,8 @@ fn an_answer_without_content_is_synced_so_that_later_ones_can_be_read() {
     survivor.accept_records(&stripped).unwrap();
     let missing = survivor.missing_payloads().count();
     assert!(missing >= 3);
-    // Over the network and by bundle, everything that the other replica lists is requested and delivered.
+    // Over the network and by bundle, everything that the other replica lists is requested and
+    // delivered.
     let known = newcomer.holdings();
     let lacking = known.missing_envelopes(survivor.index());
     assert_eq!(u64::try_from(lacking.len()).unwrap(), survivor.index().count());

@@ -1,4 +1,5 @@
-//! Exchange through a folder in memory. The simulation in `tests/world` plays folders that misbehave.
+//! Exchange through a folder in memory. The simulation in `tests/world` plays folders that
+//! misbehave.
 
 pub(super) mod backups;
 
@@ -156,7 +157,8 @@ fn answers_that_arrive_together_with_their_authors_removal_do_not_count() {
     ana.visit(&mut files);
     answer_all(&mut ben.replica, review, 3);
     ben.visit(&mut files);
-    // Cleo can open Ben's file with the key that she has. The removal is sealed with one that she has to get first.
+    // Cleo can open Ben's file with the key that she has. The removal is sealed with one that she
+    // has to get first.
     cleo.visit(&mut files);
     assert!(ben.ids().iter().all(|it| cleo.replica.index().contains(it)));
     assert_eq!(answers(&mut cleo), before);

@@ -1,4 +1,5 @@
-//! Tests of who can decrypt free text, of its merging, and of its erasure. Every text contains [`MARK`].
+//! Tests of who can decrypt free text, of its merging, and of its erasure. Every text contains
+//! [`MARK`].
 
 use std::collections::BTreeSet;
 
@@ -87,7 +88,8 @@ impl Team {
         self.ana
             .commit_edit(Edit::Finish { review, fingerprint, note: String::new() }, NOW)
             .unwrap();
-        // The dossier moves on after the signature, so each device keeps a copy of the signed review.
+        // The dossier moves on after the signature, so each device keeps a copy of the signed
+        // review.
         let asked = AskedMember {
             member: member_id(&mut self.ben),
             address: Some("said:address".to_owned()),
@@ -138,7 +140,8 @@ pub(super) fn shown(replica: &mut Replica) -> String {
     marked(&format!("{:?}", replica.snapshot()))
 }
 
-/// Returns the free text that any key of `replica` finds in its log, whether it would show it or not.
+/// Returns the free text that any key of `replica` finds in its log, whether it would show it or
+/// not.
 pub(super) fn decryptable(replica: &mut Replica) -> String {
     let records = all_records(replica);
     decryptable_in(replica, &records)

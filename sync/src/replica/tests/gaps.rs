@@ -1,4 +1,5 @@
-//! Tests of interrupted exchanges: the control history has arrived, but the answers before it have not.
+//! Tests of interrupted exchanges: the control history has arrived, but the answers before it have
+//! not.
 
 use super::*;
 
@@ -11,8 +12,8 @@ pub(super) fn send_control(from: &mut Replica, to: &mut Replica) {
     to.write_due_operations(NOW).unwrap();
 }
 
-/// Returns Ana's device with Ben's first answers and his submission, but without the corrections that he made between
-/// them; Ben's device; and a backup of it from before the corrections.
+/// Returns Ana's device with Ben's first answers and his submission, but without the corrections
+/// that he made between them; Ben's device; and a backup of it from before the corrections.
 fn submitted_behind_gap() -> (Replica, Replica, Replica, ReviewId) {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);

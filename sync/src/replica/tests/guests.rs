@@ -1,6 +1,7 @@
 //! Tests of guests: members whose answers are recorded on the devices of others.
 //!
-//! Each device that records for a guest holds a stand-in device for them, which is listed in the guest's `devices`.
+//! Each device that records for a guest holds a stand-in device for them, which is listed in the
+//! guest's `devices`.
 
 use muster_base::time::Date;
 use muster_model::{content::edit::GuestEdit, control::Member, rights::Permission};

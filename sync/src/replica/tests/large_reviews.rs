@@ -38,7 +38,8 @@ fn add_guests(count: usize, dimensions: impl Fn(usize) -> Vec<NodeId>) -> Vec<Ed
     (0..count).map(|it| Edit::Guest(add(it))).collect()
 }
 
-/// Returns a review as 0.4.0 imported it: each guest is assigned single questions, here four in five.
+/// Returns a review as 0.4.0 imported it: each guest is assigned single questions, here four in
+/// five.
 fn stuck_review() -> (Replica, ReviewId) {
     let mut ana = new_workspace();
     let create =

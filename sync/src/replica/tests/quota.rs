@@ -1,4 +1,5 @@
-//! Tests of the storage quota: a device that exceeds it is stopped, and a peer that forwards its records isn't blamed.
+//! Tests of the storage quota: a device that exceeds it is stopped, and a peer that forwards its
+//! records isn't blamed.
 
 use muster_base::ids::DeviceId;
 use muster_model::snapshot::warning::EnvelopeFlaw;
@@ -50,8 +51,8 @@ fn a_device_that_writes_too_much_is_stopped_and_the_others_go_on() {
     answer_all(&mut ana, review_id, 3);
 }
 
-/// Returns Ana's device, on which she and Ben have written more than `UNKNOWN_QUOTA` each, and the device of Cleo, who
-/// was admitted afterwards and has received nothing yet.
+/// Returns Ana's device, on which she and Ben have written more than `UNKNOWN_QUOTA` each, and the
+/// device of Cleo, who was admitted afterwards and has received nothing yet.
 fn admitted_late() -> (Replica, Replica) {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);

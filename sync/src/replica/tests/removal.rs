@@ -1,8 +1,8 @@
-//! Tests of removal, revocation and recovery: what former members can read, which of their envelopes count, and how
-//! they return.
+//! Tests of removal, revocation and recovery: what former members can read, which of their
+//! envelopes count, and how they return.
 //!
-//! A removed device's envelopes count as far as the remover had received them. Later ones count when an owner
-//! accepts them.
+//! A removed device's envelopes count as far as the remover had received them. Later ones count
+//! when an owner accepts them.
 
 use muster_base::ids::{ActionId, DeviceId};
 use muster_model::{
@@ -94,7 +94,8 @@ fn a_removed_member_reads_nothing_new_and_their_answers_remain() {
     ana.commit_edit(Edit::Remove(ben_id), NOW).unwrap();
     assert_ne!(control_key(&ana), before);
     comment(&mut ana, id, "without Ben");
-    // Ben gets all records on a USB stick. He learns that he was removed, and can read nothing else.
+    // Ben gets all records on a USB stick. He learns that he was removed, and can read nothing
+    // else.
     send_records(&mut ana, &mut ben);
     sync(&mut ana, &mut cleo);
     assert!(ben.is_device_removed());
@@ -238,7 +239,8 @@ fn late_envelopes_count_if_others_refer_to_them() {
     }
     sync(&mut ana, &mut fay);
     sync(&mut ana, &mut gus);
-    // Fay writes, and Gus, who knows that, overwrites it. Ana knows neither, and removes Fay or changes her role.
+    // Fay writes, and Gus, who knows that, overwrites it. Ana knows neither, and removes Fay or
+    // changes her role.
     for removal_or_demotion in
         [Edit::Remove(people[0]), Edit::SetRole { member: people[0], role: Role::Observer }]
     {

@@ -8,7 +8,8 @@ use muster_model::{
 use super::*;
 use crate::format::keys::identity::RecoverySecret;
 
-/// Writes answers `after_ms` after `NOW`. Each pair in `levels` is the index of a question and the index of its level.
+/// Writes answers `after_ms` after `NOW`. Each pair in `levels` is the index of a question and the
+/// index of its level.
 fn answer(replica: &mut Replica, review: ReviewId, after_ms: u64, levels: &[(usize, usize)]) {
     let shipped = framework::shipped_frameworks();
     let framework = shipped.first().unwrap();
@@ -25,7 +26,8 @@ fn lane(replica: &mut Replica, member: MemberId) -> LaneView {
     only_review(&replica.snapshot()).lanes[&member].clone()
 }
 
-/// Returns the levels that count, by question. Nothing may be late, missing or reported as a problem.
+/// Returns the levels that count, by question. Nothing may be late, missing or reported as a
+/// problem.
 fn counted_levels(replica: &mut Replica, member: MemberId) -> Vec<usize> {
     let lane = lane(replica, member);
     assert_eq!((&lane.late, lane.alarm), (&[].into(), None));
@@ -70,7 +72,8 @@ impl TwoDevices {
         Self { ana, laptop, phone, ben, review }
     }
 
-    /// Reveals the review, and checks that all devices show the same answers of Ben. Returns the levels that count.
+    /// Reveals the review, and checks that all devices show the same answers of Ben. Returns the
+    /// levels that count.
     fn reveal(mut self) -> Vec<usize> {
         self.ana.commit_edit(Edit::Reveal(self.review), NOW).unwrap();
         for _ in 0..2 {
@@ -144,7 +147,8 @@ fn recover_on_new_device(host: &mut Replica, code: &str) -> Replica {
     open_and_sync(host, identity)
 }
 
-/// The owner comes back like that, and replaces the code without having opened its copy of the group key.
+/// The owner comes back like that, and replaces the code without having opened its copy of the
+/// group key.
 fn recover_without_lane_keys(host: &mut Replica, code: &str) -> Replica {
     let mut new = recover_on_new_device(host, code);
     new.replace_recovery_code(NOW).unwrap();
@@ -159,8 +163,8 @@ fn open_and_sync(host: &mut Replica, identity: Identity) -> Replica {
     opened
 }
 
-/// A member submitted three answers on the device `old`, lost it, answered one of the questions again on `new`, and
-/// submitted again. `other` is a device of another member.
+/// A member submitted three answers on the device `old`, lost it, answered one of the questions
+/// again on `new`, and submitted again. `other` is a device of another member.
 struct DeviceReplacement {
     old: Replica,
     new: Replica,

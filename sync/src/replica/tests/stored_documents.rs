@@ -43,7 +43,8 @@ fn closed_review() -> (Replica, Replica, ReviewId) {
     (ana, ben, id)
 }
 
-/// Stores the documents of `replica`, and opens it again like [`reopen_in`]. The folder lasts as long as the counter.
+/// Stores the documents of `replica`, and opens it again like [`reopen_in`]. The folder lasts as
+/// long as the counter.
 fn reopen_counting(replica: Replica, limit: usize) -> (Replica, impl Fn() -> usize) {
     let folder = tempfile::tempdir().unwrap();
     let (replica, _) = reopen_in(folder.path(), replica, usize::MAX);
@@ -54,8 +55,8 @@ fn reopen_counting(replica: Replica, limit: usize) -> (Replica, impl Fn() -> usi
     })
 }
 
-/// Opens `replica` again, with its documents in `folder`. Also returns the number of lanes and dossiers that it has read from
-/// the log; reads after the first `limit` find nothing.
+/// Opens `replica` again, with its documents in `folder`. Also returns the number of lanes and
+/// dossiers that it has read from the log; reads after the first `limit` find nothing.
 pub(super) fn reopen_in(
     folder: &Path,
     mut replica: Replica,

@@ -51,7 +51,8 @@ fn shows(workspace: &Workspace, text: &str) -> bool {
     format!("{:?}", workspace.reviews).contains(&format!("{text:?}"))
 }
 
-/// Opens a copy of `replica` with its log at `path`. If there is a log already, it is a second process on it.
+/// Opens a copy of `replica` with its log at `path`. If there is a log already, it is a second
+/// process on it.
 fn open_at(path: &Path, replica: &mut Replica) -> Replica {
     let store = Box::new(SqliteStore::open(path).unwrap());
     let mut copy = Replica::open(replica.workspace(), replica.identity().clone(), store).unwrap();

@@ -148,8 +148,8 @@ fn open_directly(replica: &mut Replica, assessment: AssessmentId) -> ReviewId {
     ReviewId::of_op(replica.commit_op(open, NOW).unwrap())
 }
 
-/// Lets `write` add unreadable data as Ben, and checks that it blocks signing only while he is a facilitator. `write` calls its
-/// second argument after each item.
+/// Lets `write` add unreadable data as Ben, and checks that it blocks signing only while he is a
+/// facilitator. `write` calls its second argument after each item.
 fn assert_rule(write: impl Fn(&mut Team, &mut dyn FnMut(&mut Team, &str))) {
     let mut team = Team::new();
     let mut count = 0;
@@ -172,8 +172,8 @@ fn assert_rule(write: impl Fn(&mut Team, &mut dyn FnMut(&mut Team, &str))) {
     team.ana.commit_edits(conclusion.into(), NOW).unwrap();
 }
 
-/// Returns `template` as it is, and once for each place where it has something unknown instead. `^` stands before the
-/// name of a variant, and `+` where a field can be added.
+/// Returns `template` as it is, and once for each place where it has something unknown instead. `^`
+/// stands before the name of a variant, and `+` where a field can be added.
 fn variations(template: &str) -> (String, Vec<String>) {
     let plain = |text: &str| text.replace(['^', '+'], "");
     let unknown = template.match_indices(['^', '+']).map(|(at, mark)| {

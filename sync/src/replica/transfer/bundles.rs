@@ -63,7 +63,8 @@ pub struct BundleSummary {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 pub struct BundleSender {
     pub member: MemberId,
-    /// Whether they have changes that the bundle left out and that are missing here; never in a preview.
+    /// Whether they have changes that the bundle left out and that are missing here; never in a
+    /// preview.
     pub has_more: bool,
 }
 
@@ -102,7 +103,8 @@ impl Replica {
         Receipt::sign(self.identity.signer(), snapshot, now, self.control().current_key(), holdings)
     }
 
-    /// Packs a bundle for all members, later ones too, or under a passphrase. Returns it with its number of envelopes.
+    /// Packs a bundle for all members, later ones too, or under a passphrase. Returns it with its
+    /// number of envelopes.
     ///
     /// It holds the envelopes that `known` doesn't list (all without it), `files` and a receipt.
     pub fn pack_bundle(
@@ -123,8 +125,8 @@ impl Replica {
         Ok((bytes, records.len()))
     }
 
-    /// Encrypts `content` for members' devices, the recovery code and the holders of the control key, and adds the
-    /// removal notice.
+    /// Encrypts `content` for members' devices, the recovery code and the holders of the control
+    /// key, and adds the removal notice.
     pub(crate) fn pack_for_devices(
         &mut self,
         content: BundleContent<'_>,
@@ -141,8 +143,8 @@ impl Replica {
         Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &notice)?)
     }
 
-    /// Encrypts `content` for the holders of the control key. While a removed device may be among them, it is encrypted
-    /// for the remaining devices instead.
+    /// Encrypts `content` for the holders of the control key. While a removed device may be among
+    /// them, it is encrypted for the remaining devices instead.
     pub(crate) fn pack_for_key(
         &mut self,
         content: BundleContent<'_>,
@@ -155,8 +157,8 @@ impl Replica {
         Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &[])?)
     }
 
-    /// Builds the removal notice: the operations that removed devices, encrypted for those former devices. Guests'
-    /// stand-in devices are left out.
+    /// Builds the removal notice: the operations that removed devices, encrypted for those former
+    /// devices. Guests' stand-in devices are left out.
     fn pack_removal_notice(&mut self) -> Result<Vec<u8>, StoreError> {
         let former = self.control().former.values().filter(|it| it.card.recorder.is_none());
         let (recipients, removals): (Vec<String>, BTreeSet<EnvelopeId>) =
@@ -185,7 +187,8 @@ impl Replica {
         Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &[])?)
     }
 
-    /// Returns all records if they have at most `limit` bytes, or else those that any of `known` doesn't list.
+    /// Returns all records if they have at most `limit` bytes, or else those that any of `known`
+    /// doesn't list.
     pub(crate) fn records_within(
         &mut self,
         limit: usize,
@@ -202,8 +205,8 @@ impl Replica {
         Ok(all.into_iter().filter(|it| missing.contains(it)).collect())
     }
 
-    /// Returns the records that `known` doesn't list (all without it). Fails if they and `files` exceed the
-    /// size of a bundle.
+    /// Returns the records that `known` doesn't list (all without it). Fails if they and `files`
+    /// exceed the size of a bundle.
     fn missing_records(
         &mut self,
         known: Option<&Holdings>,
@@ -219,8 +222,9 @@ impl Replica {
         if size >= bundle::MAX_CONTENT { Err(BundleError::TooLarge.into()) } else { Ok(records) }
     }
 
-    /// Previews an import of `records` on the device of `identity`, which isn't in `workspace` yet. Returns the first
-    /// envelope of the workspace too; `None` if the records don't admit the device.
+    /// Previews an import of `records` on the device of `identity`, which isn't in `workspace` yet.
+    /// Returns the first envelope of the workspace too; `None` if the records don't admit the
+    /// device.
     pub fn preview_admission(
         workspace: WorkspaceId,
         identity: &Identity,
@@ -313,7 +317,8 @@ impl Replica {
         self.state.index.count().saturating_sub(self.state.index.missing_payloads())
     }
 
-    /// Returns the number of envelopes that can't be read yet: their key or their predecessor is missing.
+    /// Returns the number of envelopes that can't be read yet: their key or their predecessor is
+    /// missing.
     fn count_unread(&self) -> usize {
         self.sealed_count().saturating_add(self.state.device_logs.waiting_count())
     }

@@ -30,9 +30,11 @@ impl Replica {
             && !self.state.erasures.is_hidden(id)
     }
 
-    /// Returns a number that grows when an operation or a shared key arrives, so that a file may open which didn't before.
+    /// Returns a number that grows when an operation or a shared key arrives, so that a file may
+    /// open which didn't before.
     ///
-    /// It counts stored envelopes, because what is derived from them can shrink: a removal takes keys off the key ring.
+    /// It counts stored envelopes, because what is derived from them can shrink: a removal takes
+    /// keys off the key ring.
     pub(crate) fn control_revision(&self) -> usize {
         self.state.index.control_count()
     }

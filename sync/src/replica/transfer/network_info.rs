@@ -17,8 +17,8 @@ use crate::{
 const MAX_FOLDER_NAME: usize = 100;
 
 impl Replica {
-    /// Returns a secret that only current and former members know: the first control key. `None` before this device is
-    /// admitted.
+    /// Returns a secret that only current and former members know: the first control key. `None`
+    /// before this device is admitted.
     pub fn shared_secret(&self) -> Option<[u8; 32]> {
         let first = self.control().control_keys.first().filter(|_| !self.is_provisional())?;
         self.state.keys.keyring.get(first).map(|it| *it.as_bytes())

@@ -1,7 +1,8 @@
 //! The team's move to another relay, as every device reads it from the control history.
 //!
-//! A move needs no operation of its own. It begins when an owner changes the switch from one relay to another. An owner
-//! ends it early by setting the switch to the position that it has, which changes nothing for 0.4.
+//! A move needs no operation of its own. It begins when an owner changes the switch from one relay
+//! to another. An owner ends it early by setting the switch to the position that it has, which
+//! changes nothing for 0.4.
 
 use std::collections::BTreeSet;
 
@@ -17,8 +18,8 @@ use crate::{
 };
 
 impl Replica {
-    /// Returns the move to the team's relay, even if it has ended; `None` if the team has no relay, or had no other
-    /// directly before.
+    /// Returns the move to the team's relay, even if it has ended; `None` if the team has no relay,
+    /// or had no other directly before.
     pub fn relay_move(&self) -> Option<RelayMove> {
         let control = self.control();
         let founder = control.log.first()?.device;
@@ -63,7 +64,8 @@ impl Replica {
     }
 }
 
-/// Begins a move. It takes over the relays of an `earlier` one, so that correcting a mistyped address cuts no one off.
+/// Begins a move. It takes over the relays of an `earlier` one, so that correcting a mistyped
+/// address cuts no one off.
 fn begin_move(
     earlier: Option<RelayMove>,
     change: RelayChange,

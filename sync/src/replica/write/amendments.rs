@@ -1,5 +1,5 @@
-//! Amendments of a review: accepting a late submission, and excluding the answers of a removed member. Also the
-//! correction that makes them possible again.
+//! Amendments of a review: accepting a late submission, and excluding the answers of a removed
+//! member. Also the correction that makes them possible again.
 
 use muster_base::{
     ids::{EditId, MemberId, ReviewId},
@@ -49,8 +49,8 @@ impl Replica {
         self.write_one(ControlOp::DiscardCorrection { review }, now)
     }
 
-    /// Runs `write` in the lane of `guest`, or in the user's own. A facilitator's changes count at once, also after
-    /// collecting has ended. The author of a batch counts them afterwards.
+    /// Runs `write` in the lane of `guest`, or in the user's own. A facilitator's changes count at
+    /// once, also after collecting has ended. The author of a batch counts them afterwards.
     pub(super) fn write_in_lane(
         &mut self,
         review: ReviewId,
@@ -69,7 +69,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Counts a facilitator's changes to the lanes of `members`, who are guests or the user, if collecting has ended.
+    /// Counts a facilitator's changes to the lanes of `members`, who are guests or the user, if
+    /// collecting has ended.
     pub(super) fn count_late_changes(
         &mut self,
         review: ReviewId,
@@ -116,8 +117,8 @@ impl Replica {
         }
     }
 
-    /// Counts the answers that this device submitted for guests while another facilitator ended the collection. Returns
-    /// whether anything was written.
+    /// Counts the answers that this device submitted for guests while another facilitator ended the
+    /// collection. Returns whether anything was written.
     pub(in crate::replica) fn count_missed_recordings(
         &mut self,
         now: Timestamp,
@@ -161,7 +162,8 @@ impl Replica {
         self.count_heads(&snapshot, review, RevealedLane { member, key: None, heads }, now)
     }
 
-    /// Writes a further ending for `lane`. A member who joined after the first is assigned the questions of their invitation.
+    /// Writes a further ending for `lane`. A member who joined after the first is assigned the
+    /// questions of their invitation.
     fn count_heads(
         &mut self,
         snapshot: &Workspace,
@@ -181,8 +183,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Assigns all dimensions to a guest who is added for `review` after its reveal without any. An admission assigns them only in
-    /// open reviews.
+    /// Assigns all dimensions to a guest who is added for `review` after its reveal without any. An
+    /// admission assigns them only in open reviews.
     pub(super) fn assign_late_guest(
         &mut self,
         review: ReviewId,
@@ -198,7 +200,8 @@ impl Replica {
         self.write_edit(Edit::Assign { review, member, add, remove: Vec::new() }, now)
     }
 
-    /// Accepts the late submission of `member`. A guest can't submit, so their late answers are submitted first.
+    /// Accepts the late submission of `member`. A guest can't submit, so their late answers are
+    /// submitted first.
     pub(super) fn accept_late(
         &mut self,
         review: ReviewId,
@@ -218,7 +221,8 @@ impl Replica {
         }
     }
 
-    /// Removes `member` unless they are removed already, and excludes their answers wherever that is still possible.
+    /// Removes `member` unless they are removed already, and excludes their answers wherever that
+    /// is still possible.
     pub(super) fn remove_with_answers(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
         let snapshot = self.snapshot();
         let reviews = snapshot.reviews_to_exclude_from(member);

@@ -1,9 +1,12 @@
-//! Copies the finished reviews and the plans of another workspace into a new one, as reviews of an earlier day.
+//! Copies the finished reviews and the plans of another workspace into a new one, as reviews of an
+//! earlier day.
 //!
-//! The other people become guests, so a later review can still tell changed answers from changed respondents.
-//! Other owners become former guests: a workspace is continued because they are gone, or no longer trusted.
+//! The other people become guests, so a later review can still tell changed answers from changed
+//! respondents. Other owners become former guests: a workspace is continued because they are gone,
+//! or no longer trusted.
 //!
-//! **Invariant:** only levels and dossiers are copied, which every member may read. Free text and files never are.
+//! **Invariant:** only levels and dossiers are copied, which every member may read. Free text and
+//! files never are.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,7 +43,8 @@ use crate::replica::{Replica, WriteError};
 const MAX_LEVELS: usize = 100;
 
 impl Replica {
-    /// Writes the [continuation](Workspace::continuation) of `old` into this new workspace, in one transaction.
+    /// Writes the [continuation](Workspace::continuation) of `old` into this new workspace, in one
+    /// transaction.
     pub fn continue_from(&mut self, old: &Workspace, now: Timestamp) -> Result<(), WriteError> {
         self.in_transaction(|replica| {
             let (people, reviews) = Default::default();
@@ -265,7 +269,8 @@ impl Copier<'_> {
         self.write_dossier(assessment, &agreements.collect::<Vec<_>>())
     }
 
-    /// Gives the copy `review` the checks and agreements that counted in `original`, wherever today's rule chooses others.
+    /// Gives the copy `review` the checks and agreements that counted in `original`, wherever
+    /// today's rule chooses others.
     fn match_ratings(
         &mut self,
         original: &Review,
@@ -330,7 +335,8 @@ impl Copier<'_> {
         self.write_dossier(assessment, &edits)
     }
 
-    /// Copies the findings and the latest checks, if the plan of `original` holds those of its series.
+    /// Copies the findings and the latest checks, if the plan of `original` holds those of its
+    /// series.
     fn copy_findings(
         &mut self,
         original: AssessmentId,
@@ -449,7 +455,8 @@ fn list_settings(all: &ReviewSettings) -> impl Iterator<Item = Setting> {
     keys.into_iter().filter_map(|it| all.current_setting(&it))
 }
 
-/// Returns each target that was changed after the closing, before and after. The findings rest on the former.
+/// Returns each target that was changed after the closing, before and after. The findings rest on
+/// the former.
 fn later_targets(settings: &ReviewSettings) -> Vec<[Setting; 2]> {
     let Some(before) = &settings.targets_at_closing else { return Vec::new() };
     let after = &settings.targets();

@@ -107,7 +107,8 @@ impl Replica {
         }
         let dossier = self.state.views.dossier(assessment);
         let framework = self.assessment_framework(assessment)?;
-        // An entry must belong to an existing action, or to a new one that gets its title in this edit.
+        // An entry must belong to an existing action, or to a new one that gets its title in this
+        // edit.
         let mut titled_actions: BTreeSet<ActionId> =
             dossier.map(Dossier::actions).unwrap_or_default();
         titled_actions.extend(
@@ -190,7 +191,8 @@ impl Replica {
     }
 }
 
-/// Converts the entries that set a status to the only edits of the plan that receivers accept from members below facilitator.
+/// Converts the entries that set a status to the only edits of the plan that receivers accept from
+/// members below facilitator.
 fn as_status_reports(entries: &[(ActionId, ActionEntry)]) -> Vec<DossierEdit> {
     let to_report = |(action, entry): &(ActionId, ActionEntry)| {
         let ActionEntry::Status(status) = *entry else { return None };

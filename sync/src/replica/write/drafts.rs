@@ -1,7 +1,8 @@
 //! Saving and sending [drafts](muster_model::snapshot::drafts).
 //!
-//! Each question has one record, which the next change replaces. A submission writes the drafts to the lane and deletes
-//! them, in one transaction. The free text that they replace is erased later, once they count.
+//! Each question has one record, which the next change replaces. A submission writes the drafts to
+//! the lane and deletes them, in one transaction. The free text that they replace is erased later,
+//! once they count.
 //!
 //! **Invariant:** only [`Replica::send_drafts`] puts the content of a draft into an envelope.
 
@@ -60,7 +61,8 @@ impl StoredDrafts {
 }
 
 impl Replica {
-    /// Writes edits like [`Self::commit_edits`], but keeps a respondent's answers in a blind review as drafts.
+    /// Writes edits like [`Self::commit_edits`], but keeps a respondent's answers in a blind review
+    /// as drafts.
     pub fn save_edits(&mut self, edits: Vec<Edit>, now: Timestamp) -> WriteResult {
         self.commit_unless(edits, now, |it, edit| it.keep_as_draft(edit, now))
     }
@@ -142,7 +144,8 @@ impl Replica {
         Ok(review.lanes.get(&me).cloned().unwrap_or_else(|| LaneView::empty(me)))
     }
 
-    /// Returns the draft after `change`. One that equals `lane` isn't kept: it would undo what another device sends later.
+    /// Returns the draft after `change`. One that equals `lane` isn't kept: it would undo what
+    /// another device sends later.
     fn changed_draft(
         &self,
         review: ReviewId,
@@ -200,7 +203,8 @@ impl Replica {
         self.store_draft(DraftRecord { review, question: None, draft: None, base: None, at: now })
     }
 
-    /// Before the admission, moves the current free text to a new key, so that the next reply opens no replaced one.
+    /// Before the admission, moves the current free text to a new key, so that the next reply opens
+    /// no replaced one.
     fn keep_replaced_text_from_reply(
         &mut self,
         review: ReviewId,
@@ -221,8 +225,8 @@ impl Replica {
         copies.iter().try_for_each(|it| self.write_text(it).map(drop))
     }
 
-    /// Takes the free text of `question` out of the draft in `review`, and out of those that repeat one of `wordings`.
-    /// Returns whether there are any.
+    /// Takes the free text of `question` out of the draft in `review`, and out of those that repeat
+    /// one of `wordings`. Returns whether there are any.
     pub(super) fn withdraw_from_drafts(
         &mut self,
         review: ReviewId,

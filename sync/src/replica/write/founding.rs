@@ -1,7 +1,8 @@
 //! Creation of a workspace: its first envelopes, before there is a replica.
 //!
-//! There are three: the *genesis* operation, whose envelope id becomes the workspace's id; the first control and group keys,
-//! encrypted for the founder's device and the recovery code; and the operation that names them.
+//! There are three: the *genesis* operation, whose envelope id becomes the workspace's id; the
+//! first control and group keys, encrypted for the founder's device and the recovery code; and the
+//! operation that names them.
 
 use muster_base::{
     ids::{StreamId, WorkspaceId},

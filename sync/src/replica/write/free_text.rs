@@ -1,4 +1,5 @@
-//! Writing answers as levels and [free text](muster_model::content::free_text), and withdrawing or erasing free text.
+//! Writing answers as levels and [free text](muster_model::content::free_text), and withdrawing or
+//! erasing free text.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -240,8 +241,9 @@ impl Replica {
         if !levels.is_empty() {
             let empty = SharedDocument::new(DocumentKind::Lane);
             let lane = self.state.views.lane(review, me).unwrap_or(Lane(&empty));
-            // If another device of this member submitted answers that can't be read here, the edit is marked as replacing
-            // them. Otherwise an old and a new answer to one question would conflict.
+            // If another device of this member submitted answers that can't be read here, the edit
+            // is marked as replacing them. Otherwise an old and a new answer to one question would
+            // conflict.
             let replaces_sealed = self.sealed_own_answers().contains(&review);
             let sealed =
                 if replaces_sealed { self.missing_submissions(review, me) } else { Vec::new() };
@@ -263,8 +265,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Separates levels and free text. Until the lane is submitted, a changed note leaves the level alone, so it never
-    /// undoes a concurrent one.
+    /// Separates levels and free text. Until the lane is submitted, a changed note leaves the level
+    /// alone, so it never undoes a concurrent one.
     fn split_answers(
         &self,
         review: ReviewId,

@@ -1,7 +1,8 @@
 //! The edits for many guests at once, as an import makes them.
 //!
-//! A guest takes four operations, and checking one folds the whole control history. So the edits are written in stages, with
-//! one fold each: admissions, keys, answers with their submissions, and the endings that count late answers.
+//! A guest takes four operations, and checking one folds the whole control history. So the edits
+//! are written in stages, with one fold each: admissions, keys, answers with their submissions, and
+//! the endings that count late answers.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -25,7 +26,8 @@ use crate::replica::Replica;
 /// Most guests whose routes are written in one edit of the dossier, which has a size limit.
 const MAX_ROUTES: usize = 500;
 
-/// Takes the edits that directly follow `first` and are written with it: further assignments, or further edits for guests.
+/// Takes the edits that directly follow `first` and are written with it: further assignments, or
+/// further edits for guests.
 pub(super) fn take_similar(
     first: &Edit,
     rest: &mut Peekable<impl Iterator<Item = Edit>>,
@@ -162,7 +164,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Calls `write` for each of `items`, and folds their operations once. No item may depend on another's operations.
+    /// Calls `write` for each of `items`, and folds their operations once. No item may depend on
+    /// another's operations.
     pub(super) fn write_in_batch<T>(
         &mut self,
         items: impl IntoIterator<Item = T>,

@@ -59,7 +59,8 @@ struct OpenedBatch {
 }
 
 impl Replica {
-    /// Returns the requests that this device can read, without those of removed reviews that weren't merged into another.
+    /// Returns the requests that this device can read, without those of removed reviews that
+    /// weren't merged into another.
     pub fn request_book(&mut self) -> RequestBook {
         let mut book = self.book_without_text();
         let asked = book.requests.iter().filter_map(|it| Some((it.review, it.member?)));
@@ -130,7 +131,8 @@ impl Replica {
 
     /// Makes sure that each of `asked` has a request in `review`.
     ///
-    /// A member keeps their code, unless the address changes or the code is [exposed](RequestExposure).
+    /// A member keeps their code, unless the address changes or the code is
+    /// [exposed](RequestExposure).
     pub fn record_requests(
         &mut self,
         review: ReviewId,
@@ -304,8 +306,8 @@ impl Replica {
         self.write_dossier(assessment, &[edit], now).map(drop)
     }
 
-    /// Returns the devices that the group key `key` has reached. Copies by members who never were facilitators can only be
-    /// forgeries.
+    /// Returns the devices that the group key `key` has reached. Copies by members who never were
+    /// facilitators can only be forgeries.
     fn receivers_of(&self, key: KeyId) -> impl Iterator<Item = DeviceId> {
         let holders = self.state.keys.holders(key, |it| was_facilitator(self.control(), it));
         holders
@@ -317,7 +319,8 @@ impl Replica {
     fn opened_batches(&self) -> Vec<OpenedBatch> {
         let control = self.control();
         let mut opened = Vec::new();
-        // Finding an exposure reads all members and keys, and most entries share their key and author.
+        // Finding an exposure reads all members and keys, and most entries share their key and
+        // author.
         let mut exposures: BTreeMap<(KeyId, DeviceId), RequestExposure> = BTreeMap::new();
         for assessment in control.assessments.keys() {
             let Some(dossier) = self.state.views.dossier(*assessment) else { continue };

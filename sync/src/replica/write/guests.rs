@@ -1,8 +1,9 @@
 //! Guests: members without Muster, whose answers a facilitator records.
 //!
-//! Every envelope needs a device as its author, so a guest gets a *stand-in device* for each *recorder*: a real device
-//! that records for them. The recorder derives the stand-in's keys from its own seed and the invitation that
-//! admits it, and signs with them. To other members it looks like any other device of a member.
+//! Every envelope needs a device as its author, so a guest gets a *stand-in device* for each
+//! *recorder*: a real device that records for them. The recorder derives the stand-in's keys from
+//! its own seed and the invitation that admits it, and signs with them. To other members it looks
+//! like any other device of a member.
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
@@ -42,7 +43,8 @@ struct GuestAdmission {
 }
 
 impl Replica {
-    /// Completes the list of this device's stand-ins, also with those that a copy of this device admitted.
+    /// Completes the list of this device's stand-ins, also with those that a copy of this device
+    /// admitted.
     pub(in crate::replica) fn find_stand_ins(&mut self) {
         let control = self.state.views.control();
         let me = self.identity.device_id();
@@ -59,8 +61,8 @@ impl Replica {
         }
     }
 
-    /// Runs `work` with the identity of a stand-in device in place of this device's own, so that the guest is the
-    /// author of everything it writes. `work` must not begin or end a transaction.
+    /// Runs `work` with the identity of a stand-in device in place of this device's own, so that
+    /// the guest is the author of everything it writes. `work` must not begin or end a transaction.
     pub(in crate::replica) fn run_as<T>(
         &mut self,
         guest: &Identity,
@@ -116,8 +118,8 @@ impl Replica {
         }
     }
 
-    /// Adds a guest who answers `dimensions` in the reviews that are open. A guest of this name who was removed comes back
-    /// with their answers.
+    /// Adds a guest who answers `dimensions` in the reviews that are open. A guest of this name who
+    /// was removed comes back with their answers.
     fn add_guest(&mut self, name: &str, dimensions: &[NodeId], now: Timestamp) -> WriteResult {
         let name = checked_name(name, NamedItem::Member)?;
         let control = self.control();
@@ -132,7 +134,8 @@ impl Replica {
         let mut ids = Vec::new();
         let admission = GuestAdmission { member, name, dimensions: dimensions.to_owned() };
         self.admit_guest(admission, now, &mut ids)?;
-        // The invitation assigns dimensions only to a new member, so a returning guest is assigned explicitly.
+        // The invitation assigns dimensions only to a new member, so a returning guest is assigned
+        // explicitly.
         if let Some(member) = member.filter(|_| !dimensions.is_empty()) {
             for review in self.open_review_ids() {
                 let add = dimensions.to_owned();
@@ -187,8 +190,9 @@ impl Replica {
         Ok(self.control().member_id_of(&guest.device_id()).ok_or(Refusal::NotAdmitted)?)
     }
 
-    /// Admits a new stand-in device and returns its identity. This device plays both sides of a normal join: it writes
-    /// a single-use invitation and redeems it. Adds the written envelopes to `ids`.
+    /// Admits a new stand-in device and returns its identity. This device plays both sides of a
+    /// normal join: it writes a single-use invitation and redeems it. Adds the written envelopes to
+    /// `ids`.
     fn admit_guest(
         &mut self,
         admission: GuestAdmission,
@@ -220,8 +224,8 @@ impl Replica {
         Ok(guest)
     }
 
-    /// Returns this device's stand-in for the guest `member`. If there is none yet, admits one and adds the written
-    /// envelopes to `ids`.
+    /// Returns this device's stand-in for the guest `member`. If there is none yet, admits one and
+    /// adds the written envelopes to `ids`.
     fn stand_in_for(
         &mut self,
         member: MemberId,
@@ -260,8 +264,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Removes a member. Facilitators who aren't owners can only remove guests: the guest's stand-in device then writes
-    /// the removal, as if the guest left.
+    /// Removes a member. Facilitators who aren't owners can only remove guests: the guest's
+    /// stand-in device then writes the removal, as if the guest left.
     pub(super) fn remove_member(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
         let control = self.control();
         let is_guest = control.members.get(&member).is_some_and(|it| it.guest);
@@ -274,7 +278,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Revokes the stand-in devices of `recorders`. The guests stay, and others can record for them.
+    /// Revokes the stand-in devices of `recorders`. The guests stay, and others can record for
+    /// them.
     pub(super) fn revoke_stand_ins_of(
         &mut self,
         key: &SealingKey,
@@ -298,11 +303,11 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Revokes stand-in devices whose recorder was removed or is no longer a facilitator. Only owners do so. Returns
-    /// whether anything was written.
+    /// Revokes stand-in devices whose recorder was removed or is no longer a facilitator. Only
+    /// owners do so. Returns whether anything was written.
     ///
-    /// Normally they are revoked together with the recorder. One is left over if the member who removed or demoted the
-    /// recorder hadn't received its admission yet.
+    /// Normally they are revoked together with the recorder. One is left over if the member who
+    /// removed or demoted the recorder hadn't received its admission yet.
     pub(in crate::replica) fn revoke_orphaned_stand_ins(
         &mut self,
         now: Timestamp,
@@ -324,8 +329,9 @@ impl Replica {
         Ok(true)
     }
 
-    /// Writes the pending key announcements and submissions of stand-in devices, and revokes the stand-ins of guests
-    /// who have since joined with a real device. Returns whether anything was written.
+    /// Writes the pending key announcements and submissions of stand-in devices, and revokes the
+    /// stand-ins of guests who have since joined with a real device. Returns whether anything was
+    /// written.
     pub(in crate::replica) fn write_due_for_stand_ins(
         &mut self,
         now: Timestamp,
@@ -347,8 +353,8 @@ impl Replica {
     }
 }
 
-/// Sets the `recording` of each answer: who recorded it for a guest, how and when. An answer that already has this
-/// route and day keeps its time of sending, and the member who changed it.
+/// Sets the `recording` of each answer: who recorded it for a guest, how and when. An answer that
+/// already has this route and day keeps its time of sending, and the member who changed it.
 pub(super) fn with_recording(
     answers: Vec<(NodeId, Option<Answer>)>,
     recording: Option<Recording>,

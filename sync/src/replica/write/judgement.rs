@@ -1,4 +1,5 @@
-//! Entries that a facilitator's device writes along with an edit: the signed copy, and the proposals that finishing takes.
+//! Entries that a facilitator's device writes along with an edit: the signed copy, and the
+//! proposals that finishing takes.
 
 use muster_base::{ids::ReviewId, time::Timestamp};
 use muster_model::{
@@ -18,12 +19,13 @@ use muster_scoring::{
 use super::WriteResult;
 use crate::replica::{Replica, WriteError};
 
-/// Maximum number of settings in one edit. With the longest texts, more would exceed the size of an edit.
+/// Maximum number of settings in one edit. With the longest texts, more would exceed the size of an
+/// edit.
 pub(in crate::replica) const MAX_SETTINGS: usize = 4;
 
 impl Replica {
-    /// Stores the last ratings of the review before `id`, if no signed copy in the same dossier has them: that review isn't
-    /// finished, has another edition, or is of format 3.
+    /// Stores the last ratings of the review before `id`, if no signed copy in the same dossier has
+    /// them: that review isn't finished, has another edition, or is of format 3.
     pub(super) fn store_previous_ratings(
         &mut self,
         id: ReviewId,
@@ -68,7 +70,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Stores the findings of the series as they are listed. That includes the proposals if `id` is the running review behind them.
+    /// Stores the findings of the series as they are listed. That includes the proposals if `id` is
+    /// the running review behind them.
     pub(super) fn store_findings(&mut self, id: ReviewId, now: Timestamp) -> WriteResult {
         let workspace = self.snapshot();
         let mut list = workspace.findings(workspace.reviews.get(&id).ok_or(Refusal::NoReview)?);
@@ -110,7 +113,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Stores the summary and the signed copy of the review `id`, so that the signature that follows covers them.
+    /// Stores the summary and the signed copy of the review `id`, so that the signature that
+    /// follows covers them.
     pub(super) fn store_result(&mut self, id: ReviewId, now: Timestamp) -> Result<(), WriteError> {
         if self.my_role() < Some(Role::Facilitator) {
             return Ok(());
@@ -134,7 +138,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Stores the comparison of the review `id` with earlier ones, so that the signature that follows covers it.
+    /// Stores the comparison of the review `id` with earlier ones, so that the signature that
+    /// follows covers it.
     pub(super) fn store_retrospect(
         &mut self,
         id: ReviewId,

@@ -18,11 +18,13 @@ use crate::{
     replica::{Replica, WriteError},
 };
 
-/// Most bytes that the lists of people take in one operation. The rest is for parents, heads, a note and a signature.
+/// Most bytes that the lists of people take in one operation. The rest is for parents, heads, a
+/// note and a signature.
 const ROOM_FOR_PEOPLE: usize = MAX_PAYLOAD - 32 * 1024;
 
 impl Replica {
-    /// Writes the [`ControlOp::OpenReview`] `opening`, and returns its envelope. The assignments that don't fit follow.
+    /// Writes the [`ControlOp::OpenReview`] `opening`, and returns its envelope. The assignments
+    /// that don't fit follow.
     pub(super) fn write_opening_op(
         &mut self,
         mut opening: ControlOp,
@@ -32,7 +34,8 @@ impl Replica {
         if let ControlOp::OpenReview { assignments, .. } = &mut opening
             && encoded_size(assignments) > ROOM_FOR_PEOPLE
         {
-            // An opening skips the members who can't answer, but an assignment of its own is refused.
+            // An opening skips the members who can't answer, but an assignment of its own is
+            // refused.
             assignments.retain(|(member, _)| self.may_be_assigned(*member));
             later = split_off_surplus(assignments);
         }
@@ -96,8 +99,9 @@ impl Replica {
         sizes.filter(|(_, people)| *people > MAX_PEOPLE).collect()
     }
 
-    /// Refuses a facilitator's edits if they added people to a review beyond the limit. A review that was larger `before`
-    /// can still be finished, and a respondent's own answers are never refused.
+    /// Refuses a facilitator's edits if they added people to a review beyond the limit. A review
+    /// that was larger `before` can still be finished, and a respondent's own answers are never
+    /// refused.
     pub(super) fn check_number_of_people(
         &self,
         before: &BTreeMap<ReviewId, usize>,
@@ -111,9 +115,11 @@ impl Replica {
     }
 }
 
-/// Takes out and returns the assignments that don't fit into an opening. No member's list is divided.
+/// Takes out and returns the assignments that don't fit into an opening. No member's list is
+/// divided.
 ///
-/// The first member stays in any case, because an opening without assignments asks everyone everything.
+/// The first member stays in any case, because an opening without assignments asks everyone
+/// everything.
 fn split_off_surplus(assignments: &mut Vec<(MemberId, NodeId)>) -> Assignments {
     assignments.sort();
     let mut size = 0_usize;

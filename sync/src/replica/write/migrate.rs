@@ -11,7 +11,8 @@ use super::{WriteResult, refuse_edit};
 use crate::replica::Replica;
 
 impl Replica {
-    /// Creates a new assessment with the title and scope of `from`, and copies the settings and plan that still apply.
+    /// Creates a new assessment with the title and scope of `from`, and copies the settings and
+    /// plan that still apply.
     ///
     /// `pack` must be another version of the framework of `from`, which itself stays unchanged.
     pub(super) fn migrate_assessment(

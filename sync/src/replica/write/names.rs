@@ -1,5 +1,5 @@
-//! Renaming of workspaces, members, devices, assessments and reviews, and the checks that a name is valid and not
-//! taken.
+//! Renaming of workspaces, members, devices, assessments and reviews, and the checks that a name is
+//! valid and not taken.
 
 use muster_base::{
     ids::{AssessmentId, ReviewId},
@@ -17,8 +17,8 @@ use super::{WriteResult, refuse_edit};
 use crate::replica::{Replica, WriteError};
 
 impl Replica {
-    /// Renames the item `of`. A migration to a newer framework leaves several versions of one assessment, which share
-    /// title and scope, so these are renamed together.
+    /// Renames the item `of`. A migration to a newer framework leaves several versions of one
+    /// assessment, which share title and scope, so these are renamed together.
     pub(super) fn correct_name(
         &mut self,
         of: RenameTarget,

@@ -1,4 +1,5 @@
-//! Reviews that are entered afterwards, by hand or from a table of another tool, and those that begin with past answers.
+//! Reviews that are entered afterwards, by hand or from a table of another tool, and those that
+//! begin with past answers.
 
 use std::collections::BTreeMap;
 
@@ -120,8 +121,9 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Returns the edits that record the previous answers of `guest` in `review`, and submit them if none is missing. They
-    /// keep their day, and their route, which decides who reads the free text.
+    /// Returns the edits that record the previous answers of `guest` in `review`, and submit them
+    /// if none is missing. They keep their day, and their route, which decides who reads the free
+    /// text.
     fn repeat_guest_answers(
         &mut self,
         review: ReviewId,
@@ -150,7 +152,8 @@ impl Replica {
     }
 }
 
-/// Returns the answers of `member` with which `review` continues the previous one. Their optional answers belong to them.
+/// Returns the answers of `member` with which `review` continues the previous one. Their optional
+/// answers belong to them.
 fn continued_answers(
     workspace: &Workspace,
     review: &Review,

@@ -1,9 +1,11 @@
 //! Removal and revocation: the ends of former members' logs.
 //!
-//! A removal names a *cutoff* for each removed device: the end of its log as the remover had received it. Later
-//! envelopes are *late work*. They are kept, and count when an owner accepts them.
+//! A removal names a *cutoff* for each removed device: the end of its log as the remover had
+//! received it. Later envelopes are *late work*. They are kept, and count when an owner accepts
+//! them.
 //!
-//! A removal also retires every key, so that the removed devices can't read what follows ([key rule](crate::replica::keys::rule)).
+//! A removal also retires every key, so that the removed devices can't read what follows
+//! ([key rule](crate::replica::keys::rule)).
 
 use std::collections::BTreeMap;
 
@@ -35,15 +37,15 @@ impl Replica {
         self.control().former.contains_key(&self.identity.device_id())
     }
 
-    /// Returns the network key of the device that removed this one, if the removal notice in `bundle` proves the
-    /// removal: an owner, or another device of the same member, signed it.
+    /// Returns the network key of the device that removed this one, if the removal notice in
+    /// `bundle` proves the removal: an owner, or another device of the same member, signed it.
     pub fn removal_proof(&self, bundle: &[u8]) -> Option<[u8; 32]> {
         let records = open_removal_notice(bundle, &self.identity);
         records.iter().find_map(|record| self.verify_own_removal(record))
     }
 
-    /// Returns the network key of the author of `record`, if that is an authorised removal or revocation of this
-    /// device.
+    /// Returns the network key of the author of `record`, if that is an authorised removal or
+    /// revocation of this device.
     fn verify_own_removal(&self, record: &[u8]) -> Option<[u8; 32]> {
         let envelope = SealedEnvelope::parse(record).ok()?.verify(self.workspace).ok()?;
         let EnvelopeHeader { author, key, .. } = *envelope.header();
@@ -82,8 +84,8 @@ impl Replica {
             if role < Role::Owner { self.replace_code_of(key, member, now)? } else { Vec::new() };
         let mut cutoffs = self.log_cutoffs(member);
         let own_devices = devices_of(&cutoffs);
-        // A cutoff in a role change marks where the old role ends. The member's revoked devices get one too, so that
-        // their envelopes are still judged by the old role.
+        // A cutoff in a role change marks where the old role ends. The member's revoked devices get
+        // one too, so that their envelopes are still judged by the old role.
         let former = self.control().former.iter().filter(|(_, it)| it.member == member);
         cutoffs.extend(former.map(|(device, _)| self.log_cutoff(*device)));
         ids.push(self.write_op_under(key, ControlOp::SetRole { member, role, cutoffs }, now)?);
@@ -115,8 +117,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Refuses a change that would leave no device of an owner: only the recovery code would help then. `loses_rights`
-    /// tells whether the change affects the given device of the given member.
+    /// Refuses a change that would leave no device of an owner: only the recovery code would help
+    /// then. `loses_rights` tells whether the change affects the given device of the given member.
     fn check_not_last_owner(
         &self,
         loses_rights: impl Fn(MemberId, DeviceId) -> bool,

@@ -31,7 +31,8 @@ impl Replica {
         }
         let mut written = self.reveal_if_open(review, now)?;
         let revealed = self.snapshot().reviews.get(&review).cloned().ok_or(Refusal::NoReview)?;
-        // Evidence may have expired, or an answer may have ended an agreement. The user has to see that result before signing it.
+        // Evidence may have expired, or an answer may have ended an agreement. The user has to see
+        // that result before signing it.
         let [before, after] = [&seen, &revealed].map(|it| it.result.as_deref().map(outcome_digest));
         if before == after {
             written.extend(self.write_finish(review, Some(note), now)?);
@@ -59,7 +60,8 @@ impl Replica {
             return refuse_edit(Refusal::ReviewClosed);
         }
         let replaces = folded.finishes.iter().map(|it| it.op).collect();
-        // The hash of the result includes the number of assigned questions, so this comes before anything is stored.
+        // The hash of the result includes the number of assigned questions, so this comes before
+        // anything is stored.
         let mut ids = self.make_room_for_finish(review, now)?;
         if note.is_some() {
             self.store_findings(review, now)?;
@@ -97,7 +99,8 @@ impl Replica {
         if review_view.sealed {
             return refuse_edit(Refusal::SealedToSign);
         }
-        // With all that the finish pins, this device shows the figures that the signature will cover.
+        // With all that the finish pins, this device shows the figures that the signature will
+        // cover.
         self.state.views.state_to_sign(review_view).ok_or(Refusal::PackNotHere)?;
         if review_view.fingerprint != fingerprint {
             return refuse_edit(Refusal::ResultMoved {
@@ -115,7 +118,8 @@ impl Replica {
         note: &str,
     ) -> Result<Endorsement, WriteError> {
         LimitedText::SignOffNote.check_length(note, MAX_NOTE)?;
-        // Receivers remove unprintable characters from the note before they verify, so the cleaned note is signed.
+        // Receivers remove unprintable characters from the note before they verify, so the cleaned
+        // note is signed.
         let note = printable_lines(note, MAX_NOTE);
         let statement = SignatureClaim::new(self.workspace, review, state, &note).signed_bytes();
         let proof = SignedStatement::sign(self.identity.signer(), &statement).signature.to_vec();

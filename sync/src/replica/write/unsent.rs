@@ -1,16 +1,21 @@
-//! *Unsent edits*: edits of lanes and dossiers, and free text, that are saved and shown, but in no envelope yet.
+//! *Unsent edits*: edits of lanes and dossiers, and free text, that are saved and shown, but in no
+//! envelope yet.
 //!
-//! An envelope costs 490 bytes, and an answer about 60. So while no peer is connected, edits wait in the log's database
-//! under the local key. They are *sealed*, as one envelope for each author and document, before they first leave the
-//! device, before its next operation, and before it computes a pin or a cutoff. Sealing and deleting them is one
-//! transaction. Nothing is chained before that, so nothing is rewritten.
+//! An envelope costs 490 bytes, and an answer about 60. So while no peer is connected, edits wait
+//! in the log's database under the local key. They are *sealed*, as one envelope for each author
+//! and document, before they first leave the device, before its next operation, and before it
+//! computes a pin or a cutoff. Sealing and deleting them is one transaction. Nothing is chained
+//! before that, so nothing is rewritten.
 //!
-//! They are sealed under the key that is current then, so a member who was removed meanwhile can't read them. If their
-//! author can't announce a key any more, for example in a closed review, the key from the time of writing is used.
+//! They are sealed under the key that is current then, so a member who was removed meanwhile can't
+//! read them. If their author can't announce a key any more, for example in a closed review, the
+//! key from the time of writing is used.
 //!
-//! An edit's id doesn't depend on its envelope. If a restored backup seals an edit again, that changes nothing.
+//! An edit's id doesn't depend on its envelope. If a restored backup seals an edit again, that
+//! changes nothing.
 //!
-//! **Invariant:** every edit that was reported as saved is an unsent edit or in an envelope, unless it was erased.
+//! **Invariant:** every edit that was reported as saved is an unsent edit or in an envelope, unless
+//! it was erased.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -44,7 +49,8 @@ use crate::{
     store::{LogRecord, SalvagedLog, SqliteStore, StoreError},
 };
 
-/// Longest edit that waits, in bytes. A longer one gains little by it. [`MAX_EDITS`] of these fit into an envelope.
+/// Longest edit that waits, in bytes. A longer one gains little by it. [`MAX_EDITS`] of these fit
+/// into an envelope.
 const MAX_UNSENT_BYTES: usize = 4096;
 
 /// Moment at which a new edit of a lane or dossier is put into an envelope.
@@ -53,7 +59,8 @@ pub enum Sealing {
     /// In the transaction that writes it. This is for a device with a connected peer.
     #[default]
     AtOnce,
-    /// Together with others: at [`Replica::seal_unsent_edits`], before an operation, or when they fill an envelope.
+    /// Together with others: at [`Replica::seal_unsent_edits`], before an operation, or when they
+    /// fill an envelope.
     Later,
 }
 
@@ -112,18 +119,20 @@ impl Replica {
         self.sealing = if self.is_provisional() { Sealing::AtOnce } else { sealing };
     }
 
-    /// Returns the number of edits that are in no envelope yet. The [index](Self::index) doesn't list them.
+    /// Returns the number of edits that are in no envelope yet. The [index](Self::index) doesn't
+    /// list them.
     pub fn unsent_edits(&self) -> usize {
         self.state.unsent.edits.len()
     }
 
-    /// Returns whether `id`, which [`Self::commit_edit`] returned, stands for an edit that is in no envelope yet.
+    /// Returns whether `id`, which [`Self::commit_edit`] returned, stands for an edit that is in no
+    /// envelope yet.
     pub fn is_unsent(&self, id: &EnvelopeId) -> bool {
         self.state.unsent.edits.iter().any(|it| it.id == *id)
     }
 
-    /// Puts the unsent edits into envelopes, so that they can leave the device. Returns whether there were any. Those
-    /// of other processes are noticed at a [refresh](Self::refresh).
+    /// Puts the unsent edits into envelopes, so that they can leave the device. Returns whether
+    /// there were any. Those of other processes are noticed at a [refresh](Self::refresh).
     pub fn seal_unsent_edits(&mut self) -> Result<bool, WriteError> {
         if self.unsent_edits() == 0 || self.control().is_undecided() {
             return Ok(false);
@@ -131,8 +140,8 @@ impl Replica {
         self.in_transaction(Self::write_unsent_edits).map(|()| true)
     }
 
-    /// Seals the unsent edits for a bundle. If the log can't be written, they are sealed in memory and their records are
-    /// returned, because a bundle is then the way to rescue them.
+    /// Seals the unsent edits for a bundle. If the log can't be written, they are sealed in memory
+    /// and their records are returned, because a bundle is then the way to rescue them.
     pub(in crate::replica) fn seal_for_export(&mut self) -> Result<Vec<Vec<u8>>, WriteError> {
         match self.seal_unsent_edits() {
             Err(WriteError::Store(StoreError::NotWritable | StoreError::Full)) => {
@@ -151,8 +160,8 @@ impl Replica {
         Ok(self.store.unsent_records()?.into_iter().map(|it| it.record).collect())
     }
 
-    /// Takes over unsent edits from a copy of this device's log, and returns the number of those that are new here.
-    /// Records of other devices are skipped.
+    /// Takes over unsent edits from a copy of this device's log, and returns the number of those
+    /// that are new here. Records of other devices are skipped.
     pub fn adopt_unsent_edits(&mut self, records: &[Vec<u8>]) -> Result<usize, StoreError> {
         self.read_new_records()?;
         let key = self.identity.local_key();
@@ -177,8 +186,8 @@ impl Replica {
         self.read_new_records().map(|()| count)
     }
 
-    /// Returns further records for a copy of a log: envelopes with its unsent edits, written as the device `identity`
-    /// whose log it is. The copy stays unchanged.
+    /// Returns further records for a copy of a log: envelopes with its unsent edits, written as the
+    /// device `identity` whose log it is. The copy stays unchanged.
     pub fn seal_in_copy(
         workspace: WorkspaceId,
         identity: Identity,
@@ -199,7 +208,8 @@ impl Replica {
         Ok(replica.read_records(&new, usize::MAX)?.0)
     }
 
-    /// Applies the unsent edits among `stored` that are new, and takes out those that another process has sealed.
+    /// Applies the unsent edits among `stored` that are new, and takes out those that another
+    /// process has sealed.
     pub(in crate::replica) fn update_unsent(&mut self, stored: &[LogRecord]) {
         let ids: Vec<EnvelopeId> = stored.iter().map(|it| record_id(&it.record)).collect();
         self.state.drafts.keep_only(&ids);
@@ -238,7 +248,8 @@ impl Replica {
         }
     }
 
-    /// Stores and applies an edit of a lane or dossier. Returns its envelope, or the id that it has while it is unsent.
+    /// Stores and applies an edit of a lane or dossier. Returns its envelope, or the id that it has
+    /// while it is unsent.
     pub(super) fn write_document_edit(
         &mut self,
         target: EditTarget<'_>,
@@ -264,7 +275,8 @@ impl Replica {
         self.store_unsent(stream, edit)
     }
 
-    /// Stores and applies a piece of free text. Returns its envelope, or the id that it has while it is unsent.
+    /// Stores and applies a piece of free text. Returns its envelope, or the id that it has while
+    /// it is unsent.
     pub(in crate::replica) fn write_text(
         &mut self,
         text: &TextContent,
@@ -308,7 +320,8 @@ impl Replica {
 
     /// Seals the unsent edits within the open transaction.
     pub(in crate::replica) fn write_unsent_edits(&mut self) -> Result<(), WriteError> {
-        // They are taken out first, because announcing a key for them is an operation, which calls this again.
+        // They are taken out first, because announcing a key for them is an operation, which calls
+        // this again.
         let mut rest = std::mem::take(&mut self.state.unsent.edits);
         while let Some(first) = rest.first() {
             let author = first.author;
@@ -327,7 +340,8 @@ impl Replica {
         Ok(())
     }
 
-    /// Writes envelopes with those of `edits` that are in none yet. All are edits of one document by the current author.
+    /// Writes envelopes with those of `edits` that are in none yet. All are edits of one document
+    /// by the current author.
     fn write_edit_lists(&mut self, edits: &[UnsentEdit]) -> Result<(), WriteError> {
         let Some(UnsentEdit { author, stream, edit: latest, .. }) = edits.last() else {
             return Ok(());
@@ -384,7 +398,8 @@ impl Replica {
     }
 }
 
-/// Falls back on the key from the time of writing, if the author of `edit` is refused a `current` one.
+/// Falls back on the key from the time of writing, if the author of `edit` is refused a `current`
+/// one.
 fn or_key_at_writing(
     current: Result<SealingKey, WriteError>,
     edit: &EditToSend,

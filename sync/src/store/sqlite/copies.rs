@@ -1,8 +1,8 @@
-//! A second copy of the records that this device wrote, in pages of their own. If a record is damaged,
-//! [`salvage_log`](super::salvage_log) finds its copy.
+//! A second copy of the records that this device wrote, in pages of their own. If a record is
+//! damaged, [`salvage_log`](super::salvage_log) finds its copy.
 //!
-//! Such a record may not have reached another device yet, and its author's later envelopes can't be read without it.
-//! The records of other authors come back from them.
+//! Such a record may not have reached another device yet, and its author's later envelopes can't be
+//! read without it. The records of other authors come back from them.
 
 use muster_base::ids::EnvelopeId;
 use rusqlite::Connection;

@@ -1,11 +1,12 @@
 //! Files of logs: creation, opening, locking and rewriting.
 //!
-//! **Invariant:** a new log is built in a temporary file and renamed only when it is complete. Nothing here deletes a
-//! log.
+//! **Invariant:** a new log is built in a temporary file and renamed only when it is complete.
+//! Nothing here deletes a log.
 //!
-//! While this process has a log open, only `SQLite` may open that file. On Unix, closing any other handle of it drops
-//! the locks of the process. Another process would then take itself for the last user, and delete the write-ahead log.
-//! Source: <https://www.sqlite.org/howtocorrupt.html>, section 2.2.
+//! While this process has a log open, only `SQLite` may open that file. On Unix, closing any other
+//! handle of it drops the locks of the process. Another process would then take itself for the last
+//! user, and delete the write-ahead log. Source: <https://www.sqlite.org/howtocorrupt.html>,
+//! section 2.2.
 
 use std::{
     fs::{self, File, OpenOptions, TryLockError},
@@ -36,8 +37,8 @@ const SHARED_MEMORY_FULL: i32 = rusqlite::ffi::SQLITE_IOERR_SHMSIZE;
 /// Extensions of the files that `SQLite` keeps beside the log.
 pub(super) const COMPANION_FILES: [&str; 2] = ["-wal", "-shm"];
 
-/// Tables of a log. All that hold records have the same columns, so that one search through the raw bytes of a damaged
-/// file finds the records of each.
+/// Tables of a log. All that hold records have the same columns, so that one search through the raw
+/// bytes of a damaged file finds the records of each.
 pub(super) const SCHEMA: &str = "
     -- The log, with the bytes of one envelope in each row, in the order of arrival. `mark` is a keyed hash by which this device
     -- recognises records that it has verified.
@@ -123,7 +124,8 @@ pub(super) fn open_log(path: &Path) -> Result<Connection, StoreError> {
             tracing::warn!(path = %file.display(), %err, "other users may be able to read the log");
         }
     }
-    // Reports a missing or unreadable file as an I/O error. SQLite's own error would be taken for `NotWritable`.
+    // Reports a missing or unreadable file as an I/O error. SQLite's own error would be taken for
+    // `NotWritable`.
     File::open(path)?;
     let db = connect_file(path, OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     check_format(path, &db)?;
@@ -134,12 +136,14 @@ pub(super) fn open_log(path: &Path) -> Result<Connection, StoreError> {
     Ok(db)
 }
 
-/// Opens a log for reading, even in a folder that can't be written. This process may have it open already.
+/// Opens a log for reading, even in a folder that can't be written. This process may have it open
+/// already.
 pub(super) fn open_read_only(path: &Path) -> Result<Connection, StoreError> {
     let db = connect_file(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
     match check_format(path, &db) {
-        // Even for reading, SQLite creates companion files, which fails on a read-only or full disk. `immutable=1`
-        // avoids them. That is safe only if no write-ahead log holds further changes.
+        // Even for reading, SQLite creates companion files, which fails on a read-only or full
+        // disk. `immutable=1` avoids them. That is safe only if no write-ahead log holds further
+        // changes.
         Err(StoreError::NotWritable | StoreError::Full) if !has_write_ahead_log(path) => {
             let db = connect_immutable(path)?;
             check_format(path, &db)?;
@@ -149,18 +153,21 @@ pub(super) fn open_read_only(path: &Path) -> Result<Connection, StoreError> {
     }
 }
 
-/// Returns the age of the log at `path` if this program can't read its format. No file is changed or created.
+/// Returns the age of the log at `path` if this program can't read its format. No file is changed
+/// or created.
 pub(crate) fn find_other_format(path: &Path) -> Option<OtherFormat> {
     let checked = connect_immutable(path).and_then(|db| check_format(path, &db));
     let Err(StoreError::OtherFormat { found }) = checked else { return None };
     Some(if found < i64::from(VERSION) { OtherFormat::Older } else { OtherFormat::Newer })
 }
 
-/// Gives a log in an older format this program's number, so that the older program no longer opens it. No record changes.
+/// Gives a log in an older format this program's number, so that the older program no longer opens
+/// it. No record changes.
 ///
 /// # Errors
 ///
-/// [`StoreError::OpenInOlder`] while the older program has the log open: it would read what this one writes, and pass it on.
+/// [`StoreError::OpenInOlder`] while the older program has the log open: it would read what this
+/// one writes, and pass it on.
 pub(super) fn raise_format(path: &Path) -> Result<(), StoreError> {
     for _ in 0..RAISE_ATTEMPTS {
         if !needs_raising(path) {
@@ -193,8 +200,9 @@ fn connect_immutable(path: &Path) -> Result<Connection, StoreError> {
     connect_file(Path::new(&format!("file:{}?immutable=1", escape_uri(path)?)), flags)
 }
 
-/// Takes a shared lock on the log at `path` until the returned file is dropped. It keeps a repair, which needs
-/// [`lock_exclusive`], from replacing a log in use. `None` if locking isn't possible here.
+/// Takes a shared lock on the log at `path` until the returned file is dropped. It keeps a repair,
+/// which needs [`lock_exclusive`], from replacing a log in use. `None` if locking isn't possible
+/// here.
 pub(super) fn lock_shared(path: &Path) -> Result<Option<File>, StoreError> {
     let Ok(file) = open_lock_file(path) else { return Ok(None) };
     match file.try_lock_shared() {
@@ -247,7 +255,8 @@ pub(super) fn connect_file(path: &Path, flags: OpenFlags) -> Result<Connection, 
     Ok(db)
 }
 
-/// Sets how a log is written. `fullfsync` matters on macOS only, where `fsync` alone does not reach the disk.
+/// Sets how a log is written. `fullfsync` matters on macOS only, where `fsync` alone does not reach
+/// the disk.
 fn set_pragmas(db: &Connection) -> Result<(), StoreError> {
     let mode: String = db.pragma_update_and_check(None, "journal_mode", "WAL", |row| row.get(0))?;
     if mode != "wal" {
@@ -290,7 +299,8 @@ fn prepare_file(path: &Path) -> Result<PathBuf, StoreError> {
     Ok(new)
 }
 
-/// Returns whether there is a non-empty write-ahead log, which may hold changes that aren't in the main file yet.
+/// Returns whether there is a non-empty write-ahead log, which may hold changes that aren't in the
+/// main file yet.
 fn has_write_ahead_log(path: &Path) -> bool {
     fs::metadata(companion_path(path, "-wal")).is_ok_and(|it| it.len() > 0)
 }
@@ -331,7 +341,8 @@ impl From<rusqlite::Error> for StoreError {
                 Self::Full
             }
             Some(ErrorCode::DiskFull) => Self::Full,
-            // The file can be read, as was checked before, but its write-ahead log can't be created.
+            // The file can be read, as was checked before, but its write-ahead log can't be
+            // created.
             Some(ErrorCode::ReadOnly | ErrorCode::CannotOpen) => Self::NotWritable,
             Some(ErrorCode::DatabaseBusy | ErrorCode::DatabaseLocked) => Self::Busy,
             Some(ErrorCode::DatabaseCorrupt) => damaged("its pages are not as they were written"),

@@ -1,4 +1,5 @@
-//! Recovery of records from a damaged log, and its replacement by a repaired one. The damaged file is kept unchanged.
+//! Recovery of records from a damaged log, and its replacement by a repaired one. The damaged file
+//! is kept unchanged.
 
 use std::{
     collections::BTreeSet,
@@ -30,7 +31,8 @@ pub struct SalvagedLog {
 
 /// Reads every record that can still be read in the log at `path`.
 ///
-/// First through `SQLite`, row by row; then in any case from the raw bytes of the file and of its write-ahead log.
+/// First through `SQLite`, row by row; then in any case from the raw bytes of the file and of its
+/// write-ahead log.
 pub fn salvage_log(path: &Path) -> Result<SalvagedLog, StoreError> {
     let wal = fs::read(file::companion_path(path, "-wal")).unwrap_or_default();
     let bytes = match fs::read(path) {
@@ -54,10 +56,11 @@ pub fn salvage_log(path: &Path) -> Result<SalvagedLog, StoreError> {
     Ok(found.finish(last_row))
 }
 
-/// Returns the distinct records and unsent edits in `files`, which are copies of logs or of their write-ahead logs.
-/// Other files have none.
+/// Returns the distinct records and unsent edits in `files`, which are copies of logs or of their
+/// write-ahead logs. Other files have none.
 ///
-/// Only the bytes are searched, so the files stay unchanged, and may be incomplete or belong to different states.
+/// Only the bytes are searched, so the files stay unchanged, and may be incomplete or belong to
+/// different states.
 pub fn read_log_files(files: &[PathBuf]) -> io::Result<SalvagedLog> {
     let mut found = SalvageProgress::default();
     for file in files {
@@ -70,7 +73,8 @@ pub fn read_log_files(files: &[PathBuf]) -> io::Result<SalvagedLog> {
     Ok(SalvagedLog { records: found.records, unsent: found.unsent, ..SalvagedLog::default() })
 }
 
-/// Puts the repaired log `new` in the place of the damaged one at `path`. That one is kept under the name returned.
+/// Puts the repaired log `new` in the place of the damaged one at `path`. That one is kept under
+/// the name returned.
 pub(super) fn replace_damaged_log(path: &Path, new: &Path) -> Result<PathBuf, StoreError> {
     let is_free = |it: &PathBuf| {
         !it.exists()
@@ -82,7 +86,8 @@ pub(super) fn replace_damaged_log(path: &Path, new: &Path) -> Result<PathBuf, St
         (1_u32..10_000).map(|number| file::companion_path(path, &format!(".damaged-{number}")));
     let aside = names.find(is_free).ok_or_else(|| io::Error::from(ErrorKind::AlreadyExists))?;
 
-    // The damaged file is linked or copied instead of renamed, so that `path` exists at every moment.
+    // The damaged file is linked or copied instead of renamed, so that `path` exists at every
+    // moment.
     if fs::hard_link(path, &aside).is_err() && path.exists() {
         fs::copy(path, &aside)?;
     }
@@ -143,7 +148,8 @@ impl SalvageProgress {
         last
     }
 
-    /// Estimates the loss. Rows are numbered from 1 without gaps, so at least `last_row` records had been written.
+    /// Estimates the loss. Rows are numbered from 1 without gaps, so at least `last_row` records
+    /// had been written.
     fn finish(self, last_row: Option<i64>) -> SalvagedLog {
         let read = self.records.len();
         let written = last_row.and_then(|it| usize::try_from(it).ok());

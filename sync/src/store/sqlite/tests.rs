@@ -566,8 +566,9 @@ fn erased_content_is_in_no_byte_of_the_file() {
     let erased: Vec<&VerifiedEnvelope> =
         written.iter().filter(|it| it.header().kind.may_be_bare()).collect();
     assert!(erased.len() > 50);
-    // All test envelopes share key, nonce and payload byte, so their ciphertexts begin like that of the first one,
-    // which isn't erased. Only bytes from this offset on are unique to the erased records.
+    // All test envelopes share key, nonce and payload byte, so their ciphertexts begin like that of
+    // the first one, which isn't erased. Only bytes from this offset on are unique to the erased
+    // records.
     let distinct_from = 500;
     let remaining_count = || {
         let read = |end: &str| fs::read(file::companion_path(&temp.log(), end)).unwrap_or_default();
@@ -602,7 +603,8 @@ fn erased_content_is_in_no_byte_of_the_file() {
     assert_eq!(all_records(&mut temp.open()).len(), written.len());
 }
 
-/// Without its lock, an open log would lose its write-ahead log as soon as another process closes the same file.
+/// Without its lock, an open log would lose its write-ahead log as soon as another process closes
+/// the same file.
 #[cfg(target_os = "linux")]
 #[test]
 fn reading_through_a_second_connection_keeps_the_lock_of_the_first() {
@@ -612,7 +614,8 @@ fn reading_through_a_second_connection_keeps_the_lock_of_the_first() {
     let mut store = temp.open();
     store.append_envelopes(&envelopes(&[40]).1).unwrap();
     let inode = format!(":{} ", fs::metadata(temp.log()).unwrap().ino());
-    // `/proc/locks` can skip a line while other threads take or release locks. A descriptor lists only its own.
+    // `/proc/locks` can skip a line while other threads take or release locks. A descriptor lists
+    // only its own.
     let is_locked = || {
         let descriptors = fs::read_dir("/proc/self/fdinfo").unwrap().flatten();
         descriptors.flat_map(|it| fs::read_to_string(it.path())).any(|it| it.contains(&inode))

@@ -14,7 +14,8 @@ use crate::{
 const MAX_BYTES: u64 = 256 << 20;
 
 impl WorkspaceFiles {
-    /// Returns whether `reader` can open the file `id`. One that can't be opened here is passed on to facilitators.
+    /// Returns whether `reader` can open the file `id`. One that can't be opened here is passed on
+    /// to facilitators.
     fn is_meant_for(&self, id: &FileId, reader: &Member) -> bool {
         match self.referenced_files().get(id) {
             Some(reference) => reference.opens_for(reader),
@@ -22,8 +23,8 @@ impl WorkspaceFiles {
         }
     }
 
-    /// Returns the local files that `reader` can open and `known` doesn't list, small ones first. `None` lifts either
-    /// condition. Damaged files are left out.
+    /// Returns the local files that `reader` can open and `known` doesn't list, small ones first.
+    /// `None` lifts either condition. Damaged files are left out.
     pub fn pack_files(&self, reader: Option<&Member>, known: Option<&Holdings>) -> PackedFiles {
         let lacking = self.local_files().iter().filter(|(id, _)| {
             reader.is_none_or(|it| self.is_meant_for(id, it))

@@ -58,8 +58,8 @@ pub(super) struct FileReferences {
 
 #[derive(Debug)]
 struct LaneFiles {
-    /// The answers that were searched: the lane's current ones, and those that count for the result (a late answer
-    /// makes them differ). The lane is unchanged while both pointers are the same.
+    /// The answers that were searched: the lane's current ones, and those that count for the result
+    /// (a late answer makes them differ). The lane is unchanged while both pointers are the same.
     answers: [LaneAnswers; 2],
     files: Vec<(FileRef, FileOrigin)>,
 }

@@ -1,4 +1,5 @@
-//! Exchange of attached files with all connected peers of a workspace, without disk, sockets or clock.
+//! Exchange of attached files with all connected peers of a workspace, without disk, sockets or
+//! clock.
 //!
 //! ```text
 //! Available                        files that this side has; sent on connecting, and for each added file
@@ -6,12 +7,13 @@
 //! RequestPiece → Piece             at most 4 in transit; each is verified, then stored
 //! ```
 //!
-//! A file is transferred in *pieces* of 64 KiB. Its *piece hashes* are fetched first, so that each piece can be
-//! verified on its own. A *link* is a connection to one peer.
+//! A file is transferred in *pieces* of 64 KiB. Its *piece hashes* are fetched first, so that each
+//! piece can be verified on its own. A *link* is a connection to one peer.
 //!
-//! Each connection downloads one file at a time, and its pieces in order. The part on disk is therefore a prefix, and a
-//! lost connection costs at most the pieces in transit. The caller serves peers' requests
-//! ([`FileExchange::take_requests`]) only while little else waits to be sent, so that files never delay envelopes.
+//! Each connection downloads one file at a time, and its pieces in order. The part on disk is
+//! therefore a prefix, and a lost connection costs at most the pieces in transit. The caller serves
+//! peers' requests ([`FileExchange::take_requests`]) only while little else waits to be sent, so
+//! that files never delay envelopes.
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -44,11 +46,14 @@ pub enum FileInput {
     Connected(FileLinkId),
     Message(FileLinkId, FileMessage),
     Disconnected(FileLinkId),
-    /// Files that answers refer to and that are missing here, with their lengths. Small ones are fetched first.
+    /// Files that answers refer to and that are missing here, with their lengths. Small ones are
+    /// fetched first.
     MissingFiles(BTreeMap<FileId, u64>),
-    /// Reply to [`FileAction::StartDownload`], with the number of pieces that an earlier attempt has already stored.
+    /// Reply to [`FileAction::StartDownload`], with the number of pieces that an earlier attempt
+    /// has already stored.
     ///
-    /// `None` cancels the download: the file can't be stored, or a later piece could not be written.
+    /// `None` cancels the download: the file can't be stored, or a later piece could not be
+    /// written.
     DownloadStarted(FileId, Option<u32>),
     /// A file was added by the user or by a bundle.
     FileAdded(FileId),
@@ -87,8 +92,8 @@ struct FilePeer {
     /// Requests of the peer that aren't answered yet.
     requests: VecDeque<FileRequest>,
     download: Option<FileDownload>,
-    /// Number of replies that are still in transit for cancelled downloads. They are ignored instead of being treated
-    /// as protocol violations.
+    /// Number of replies that are still in transit for cancelled downloads. They are ignored
+    /// instead of being treated as protocol violations.
     obsolete_replies: u32,
 }
 
@@ -97,17 +102,19 @@ struct FileDownload {
     id: FileId,
     /// `None` until the peer has sent them.
     piece_hashes: Option<PieceHashes>,
-    /// Whether the caller has sent [`FileInput::DownloadStarted`]. No piece is requested before that.
+    /// Whether the caller has sent [`FileInput::DownloadStarted`]. No piece is requested before
+    /// that.
     is_started: bool,
     next_request: u32,
-    /// Number of pieces that are stored, including those of earlier attempts. Also the index of the next expected
-    /// piece.
+    /// Number of pieces that are stored, including those of earlier attempts. Also the index of the
+    /// next expected piece.
     received: u32,
     /// Time of the peer's last reply, or of the first request.
     last_message: Duration,
 }
 
-/// State machine that fetches the missing files of one workspace from its peers, and queues their requests.
+/// State machine that fetches the missing files of one workspace from its peers, and queues their
+/// requests.
 #[derive(Debug, Default)]
 pub struct FileExchange {
     peers: BTreeMap<FileLinkId, FilePeer>,
@@ -116,7 +123,8 @@ pub struct FileExchange {
 }
 
 impl FileExchange {
-    /// Processes an input and returns the resulting actions. `local_files` lists the complete files on this device.
+    /// Processes an input and returns the resulting actions. `local_files` lists the complete files
+    /// on this device.
     pub fn handle(
         &mut self,
         local_files: &BTreeMap<FileId, u64>,
@@ -169,7 +177,8 @@ impl FileExchange {
         self.peers.iter().filter(move |(_, it)| it.available.contains(&id)).map(|(link, _)| *link)
     }
 
-    /// Returns the files being downloaded, each with the number of received pieces and of all pieces.
+    /// Returns the files being downloaded, each with the number of received pieces and of all
+    /// pieces.
     pub fn downloads(&self) -> impl Iterator<Item = (FileId, u32, u32)> {
         let downloads = self.peers.values().filter_map(|it| it.download.as_ref());
         downloads.map(|it| {
@@ -177,7 +186,8 @@ impl FileExchange {
         })
     }
 
-    /// Returns whether nothing is being transferred, and no connected peer can provide a missing file.
+    /// Returns whether nothing is being transferred, and no connected peer can provide a missing
+    /// file.
     pub fn is_idle(&self) -> bool {
         self.peers.values().all(|peer| {
             peer.has_announced
@@ -199,7 +209,8 @@ impl FileExchange {
             download.next_request = stored_pieces;
             download.received = stored_pieces;
         } else {
-            // The file can't be stored. Forgetting it keeps `advance` from starting the download again.
+            // The file can't be stored. Forgetting it keeps `advance` from starting the download
+            // again.
             self.missing.remove(&id);
             peer.available.remove(&id);
             peer.cancel_download();
@@ -231,8 +242,8 @@ impl FileExchange {
         );
     }
 
-    /// Starts a download on each idle connection (the smallest missing file that its peer has), requests further
-    /// pieces, and finishes complete files.
+    /// Starts a download on each idle connection (the smallest missing file that its peer has),
+    /// requests further pieces, and finishes complete files.
     fn advance(&mut self, now: Duration, out: &mut Vec<FileAction>) {
         let mut downloading: BTreeSet<FileId> =
             self.peers.values().filter_map(|it| it.download.as_ref()).map(|it| it.id).collect();
@@ -389,8 +400,8 @@ impl FilePeer {
         let Some(piece_hashes) = &download.piece_hashes else {
             return Err(ProtocolViolation::InvalidFile);
         };
-        // An empty piece means that the peer can't provide the file any more. It is counted as received, so that
-        // `cancel_download` doesn't expect this reply again.
+        // An empty piece means that the peer can't provide the file any more. It is counted as
+        // received, so that `cancel_download` doesn't expect this reply again.
         if bytes.is_empty() {
             download.received = download.received.saturating_add(1);
             self.available.remove(&id);

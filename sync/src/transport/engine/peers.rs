@@ -1,15 +1,17 @@
 //! Decides which devices to dial and which connections to keep.
 //!
-//! Normally up to six random devices are dialled, plus up to ten on the local network (*nearby*). Every device
-//! dials the others when it wakes, so an absent one is tried again only briefly, and then every four hours. A device that
-//! the user's answers or admission wait for is *awaited*, and is dialled every two minutes.
-//! A one-off exchange (`muster sync`) dials all known devices instead.
+//! Normally up to six random devices are dialled, plus up to ten on the local network (*nearby*).
+//! Every device dials the others when it wakes, so an absent one is tried again only briefly, and
+//! then every four hours. A device that the user's answers or admission wait for is *awaited*, and
+//! is dialled every two minutes. A one-off exchange (`muster sync`) dials all known devices
+//! instead.
 //!
-//! A peer keeps one link to each device, so a computer and its copy *displace* each other. Both notice that, and each
-//! takes the link back as soon as it has something to send.
+//! A peer keeps one link to each device, so a computer and its copy *displace* each other. Both
+//! notice that, and each takes the link back as soon as it has something to send.
 //!
-//! A device is identified by its iroh endpoint key. A *link* is an open connection. The caller numbers the links,
-//! reports their state, and passes only members' devices: this module doesn't control access.
+//! A device is identified by its iroh endpoint key. A *link* is an open connection. The caller
+//! numbers the links, reports their state, and passes only members' devices: this module doesn't
+//! control access.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -34,13 +36,15 @@ const QUICK_RETRIES: u32 = 7;
 /// Wait after those retries for an awaited device, and for any other.
 const AWAITED_WAIT: Duration = Duration::from_mins(2);
 const IDLE_WAIT: Duration = Duration::from_hours(4);
-/// Age from which a link counts as stable. If a stable link breaks, the backoff starts at `MIN_WAIT` again.
+/// Age from which a link counts as stable. If a stable link breaks, the backoff starts at
+/// `MIN_WAIT` again.
 const STABLE_AFTER: Duration = Duration::from_secs(30);
-/// If an incoming and an outgoing link to one device open within this time, both sides are assumed to have dialled
-/// simultaneously.
+/// If an incoming and an outgoing link to one device open within this time, both sides are assumed
+/// to have dialled simultaneously.
 const SIMULTANEOUS: Duration = Duration::from_secs(10);
 
-/// Time for which a displacement is remembered. A copy that is still online dials again well within it.
+/// Time for which a displacement is remembered. A copy that is still online dials again well within
+/// it.
 const DISPLACEMENT_MEMORY: Duration = Duration::from_mins(3);
 
 /// A device, by its endpoint key.
@@ -51,12 +55,13 @@ pub type PeerLinkId = u64;
 /// An event for the [`PeerTable`]: from discovery, a connection, the user or the clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PeerInput {
-    /// A member's device may be reachable: found on the network, or its address was typed or came with a ticket.
+    /// A member's device may be reachable: found on the network, or its address was typed or came
+    /// with a ticket.
     MayBeReachable(EndpointKey),
     /// A member's device was found on this network.
     FoundNearby(EndpointKey),
-    /// The user asked for this member's device and gave its address. It is dialled at once, even while another attempt
-    /// is running.
+    /// The user asked for this member's device and gave its address. It is dialled at once, even
+    /// while another attempt is running.
     DialNow(EndpointKey),
     /// This machine was suspended or changed its network. Unreachable devices may be reachable now.
     NetworkChanged,
@@ -66,7 +71,8 @@ pub enum PeerInput {
     DialFailed(EndpointKey),
     /// A link broke or was closed.
     Disconnected { endpoint: EndpointKey, link: PeerLinkId },
-    /// The device closed its only link, which worked, because it has a newer one with this device's key.
+    /// The device closed its only link, which worked, because it has a newer one with this device's
+    /// key.
     Displaced(EndpointKey),
     /// This device has new changes.
     Changed,
@@ -91,8 +97,8 @@ pub enum PeerAction {
     /// Dial the device, replacing any running attempt. Answer with [`PeerInput::Connected`] or
     /// [`PeerInput::DialFailed`].
     Dial(EndpointKey),
-    /// Close this link with this reason. Needs no reply. A link reported by [`PeerInput::Connected`] is accepted unless
-    /// this action is returned for it.
+    /// Close this link with this reason. Needs no reply. A link reported by
+    /// [`PeerInput::Connected`] is accepted unless this action is returned for it.
     Disconnect(PeerLinkId, DisconnectReason),
 }
 
@@ -107,7 +113,8 @@ pub struct PeerTable {
     rng: SeededRng,
     /// Number of recent displacements at each device, and the time of the last one.
     displacements: BTreeMap<EndpointKey, (u32, Duration)>,
-    /// Position of each device in the order in which all are dialled, during a one-off exchange; otherwise `None`.
+    /// Position of each device in the order in which all are dialled, during a one-off exchange;
+    /// otherwise `None`.
     dial_order: Option<BTreeMap<EndpointKey, u64>>,
 }
 
@@ -146,7 +153,8 @@ enum PeerState {
 }
 
 impl PeerTable {
-    /// Creates an empty table. `seed` determines which of many devices to dial, and the exact waiting times.
+    /// Creates an empty table. `seed` determines which of many devices to dial, and the exact
+    /// waiting times.
     pub fn new(me: EndpointKey, seed: u64) -> Self {
         Self {
             me,
@@ -159,7 +167,8 @@ impl PeerTable {
         }
     }
 
-    /// Returns the table for a network with relays. A device that wasn't connected gets only one quick retry there.
+    /// Returns the table for a network with relays. A device that wasn't connected gets only one
+    /// quick retry there.
     #[must_use]
     pub fn with_relay(self) -> Self {
         Self { uses_relay: true, ..self }
@@ -187,7 +196,8 @@ impl PeerTable {
                 let dials_all = self.dial_order.is_some();
                 if let Some(peer) = self.known.get_mut(&endpoint) {
                     peer.is_nearby = true;
-                    // It is dialled again, because earlier attempts may have used an outdated address.
+                    // It is dialled again, because earlier attempts may have used an outdated
+                    // address.
                     if dials_all && let PeerState::Waiting { until } = &mut peer.state {
                         peer.failed_attempts = 0;
                         *until = now;
@@ -238,7 +248,8 @@ impl PeerTable {
         out
     }
 
-    /// Returns whether another computer uses this device's key: a peer has repeatedly preferred a link that isn't here.
+    /// Returns whether another computer uses this device's key: a peer has repeatedly preferred a
+    /// link that isn't here.
     pub fn is_copy_online(&self) -> bool {
         self.displacements.values().any(|(count, _)| *count > 1)
     }
@@ -248,8 +259,8 @@ impl PeerTable {
         self.known.keys()
     }
 
-    /// Begins to dial all known devices, those in `order` first, without regard to earlier attempts, until
-    /// [`Self::stop_dialling_all`].
+    /// Begins to dial all known devices, those in `order` first, without regard to earlier
+    /// attempts, until [`Self::stop_dialling_all`].
     pub fn begin_dialling_all(&mut self, now: Duration, order: &[EndpointKey]) -> Vec<PeerAction> {
         self.dial_order = Some(order.iter().copied().zip(0..).collect());
         self.reset_backoffs(now);
@@ -263,8 +274,9 @@ impl PeerTable {
         self.dial_order = None;
     }
 
-    /// Returns whether it is worth waiting for a connection to `endpoint`: it isn't connected, no attempt has failed,
-    /// and it is either not dialled yet or has been dialled for less than `time_limit`.
+    /// Returns whether it is worth waiting for a connection to `endpoint`: it isn't connected, no
+    /// attempt has failed, and it is either not dialled yet or has been dialled for less than
+    /// `time_limit`.
     pub fn is_dial_pending(
         &self,
         now: Duration,
@@ -281,7 +293,8 @@ impl PeerTable {
 
     /// Returns whether [`Self::is_dial_pending`] holds for any known device.
     pub fn has_pending_dial(&self, now: Duration, time_limit: Duration) -> bool {
-        // At the limit of connections no further device will be dialled, so there is nothing to wait for.
+        // At the limit of connections no further device will be dialled, so there is nothing to
+        // wait for.
         let has_room = self.count_links(DialledBy::Us) < MAX_DIALLING_ALL;
         has_room && self.known.keys().any(|it| self.is_dial_pending(now, it, time_limit))
     }
@@ -299,8 +312,8 @@ impl PeerTable {
         self.known.get(endpoint).map(|it| it.state)
     }
 
-    /// Notes that a device may be reachable. After a failed attempt, that shortens the wait but doesn't end it, so that
-    /// announcements on the network can't cause constant dialling.
+    /// Notes that a device may be reachable. After a failed attempt, that shortens the wait but
+    /// doesn't end it, so that announcements on the network can't cause constant dialling.
     fn note_sighting(&mut self, now: Duration, endpoint: EndpointKey) {
         if endpoint == self.me {
             return;
@@ -318,8 +331,8 @@ impl PeerTable {
         }
     }
 
-    /// Dials a device that the user asked for, regardless of limits, unless it is connected. A running attempt is
-    /// replaced, because it doesn't use the address that the user just gave.
+    /// Dials a device that the user asked for, regardless of limits, unless it is connected. A
+    /// running attempt is replaced, because it doesn't use the address that the user just gave.
     fn dial_requested(&mut self, now: Duration, endpoint: EndpointKey, out: &mut Vec<PeerAction>) {
         self.note_sighting(now, endpoint);
         if let Some(peer) = self.known.get_mut(&endpoint)
@@ -344,7 +357,8 @@ impl PeerTable {
         }
     }
 
-    /// Records a new link. Returns the action that closes it if it is refused, or that closes the link it replaces.
+    /// Records a new link. Returns the action that closes it if it is refused, or that closes the
+    /// link it replaces.
     fn add_link(
         &mut self,
         now: Duration,
@@ -358,8 +372,9 @@ impl PeerTable {
             self.known.get(&endpoint).map_or((0, false), |it| (it.failed_attempts, it.is_nearby));
         if let Some(PeerState::Linked { link: old, by: old_by, since }) = self.peer_state(&endpoint)
         {
-            // If both sides dialled at the same time, both keep the link that the device with the smaller key dialled.
-            // In all other cases the older link is assumed dead, and the newer one is kept.
+            // If both sides dialled at the same time, both keep the link that the device with the
+            // smaller key dialled. In all other cases the older link is assumed dead, and the newer
+            // one is kept.
             let is_simultaneous = old_by != by && now.saturating_sub(since) < SIMULTANEOUS;
             let keeps_outgoing = self.me < endpoint;
             if is_simultaneous && (old_by == DialledBy::Us) == keeps_outgoing {
@@ -409,14 +424,14 @@ impl PeerTable {
         peer.state = PeerState::Waiting { until: now + wait };
     }
 
-    /// Dials due devices up to the limit. During a one-off exchange, they follow `dial_order`. Otherwise the order is
-    /// random, and nearby devices have a limit of their own.
+    /// Dials due devices up to the limit. During a one-off exchange, they follow `dial_order`.
+    /// Otherwise the order is random, and nearby devices have a limit of their own.
     fn dial_due(&mut self, now: Duration, out: &mut Vec<PeerAction>) {
         let Self { known, rng, dial_order, .. } = self;
         let (mut general_slots, mut nearby_slots) =
             if dial_order.is_some() { (MAX_DIALLING_ALL, 0) } else { (MAX_OUTGOING, MAX_NEARBY) };
-        // Uses up one slot and returns whether one was free. A nearby device takes a general slot once the nearby ones
-        // are gone.
+        // Uses up one slot and returns whether one was free. A nearby device takes a general slot
+        // once the nearby ones are gone.
         let mut take_slot = |peer: &KnownPeer| {
             let slots = if peer.is_nearby && nearby_slots > 0 {
                 &mut nearby_slots

@@ -1,4 +1,5 @@
-//! Pseudorandom numbers for the engine: the same seed gives the same numbers, so that simulations can be repeated.
+//! Pseudorandom numbers for the engine: the same seed gives the same numbers, so that simulations
+//! can be repeated.
 
 use std::time::Duration;
 

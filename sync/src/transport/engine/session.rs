@@ -1,7 +1,9 @@
-//! Sync session between two replicas: each finds out what the other lacks, then both report new envelopes.
+//! Sync session between two replicas: each finds out what the other lacks, then both report new
+//! envelopes.
 //!
-//! Envelopes are compared by digests. A *group* holds the envelopes of one device, a *bucket* a part of a group, and the
-//! *root* is the digest of all groups (see [`index`](crate::format::index)). A *record* is an envelope as bytes.
+//! Envelopes are compared by digests. A *group* holds the envelopes of one device, a *bucket* a
+//! part of a group, and the *root* is the digest of all groups (see
+//! [`index`](crate::format::index)). A *record* is an envelope as bytes.
 //!
 //! ```text
 //! Hello ⇄ Hello                       equal roots: the round is over
@@ -13,14 +15,16 @@
 //! Push → Ack, at any time             what has been written or received since Hello
 //! ```
 //!
-//! One pass from `Hello` to `Done` is a *round*. Both sides run the same protocol. Either may begin a round, and one
-//! begins automatically 30 to 60 seconds after the last. A lost connection loses no progress, because the only lasting
-//! state is the set of stored envelopes. The session neither decrypts nor verifies envelopes: it passes records to the
-//! caller ([`SessionAction::StoreRecords`]) and receives the result ([`SessionInput::RecordsStored`]).
+//! One pass from `Hello` to `Done` is a *round*. Both sides run the same protocol. Either may begin
+//! a round, and one begins automatically 30 to 60 seconds after the last. A lost connection loses
+//! no progress, because the only lasting state is the set of stored envelopes. The session neither
+//! decrypts nor verifies envelopes: it passes records to the caller
+//! ([`SessionAction::StoreRecords`]) and receives the result ([`SessionInput::RecordsStored`]).
 //!
-//! The caller must read and write the connection concurrently. Otherwise two sides with much to send would block each
-//! other. The session sends at most about [`WINDOW`] unacknowledged record bytes, plus lists of ids and short messages.
-//! If the caller's send queue fills up anyway, the peer isn't reading and should be disconnected.
+//! The caller must read and write the connection concurrently. Otherwise two sides with much to
+//! send would block each other. The session sends at most about [`WINDOW`] unacknowledged record
+//! bytes, plus lists of ids and short messages. If the caller's send queue fills up anyway, the
+//! peer isn't reading and should be disconnected.
 
 mod record_requests;
 mod record_sender;
@@ -43,7 +47,8 @@ use crate::{
 
 /// Record bytes one side may send before the other has acknowledged them.
 pub const WINDOW: u64 = 1024 * 1024;
-/// Most record bytes that may wait for [`SessionInput::RecordsStored`]. A peer that sends more is disconnected.
+/// Most record bytes that may wait for [`SessionInput::RecordsStored`]. A peer that sends more is
+/// disconnected.
 pub const MAX_UNSTORED: u64 = 8 * WINDOW;
 /// Most invalid records. A peer that sends more is disconnected.
 pub const MAX_INVALID: usize = 16;
@@ -52,8 +57,8 @@ pub const MAX_INVALID: usize = 16;
 const TIMEOUT: Duration = Duration::from_mins(1);
 const MIN_ROUND_INTERVAL: Duration = Duration::from_secs(30);
 const MAX_ROUND_INTERVAL: Duration = Duration::from_mins(1);
-/// Most groups in a summary. Exceeding it only costs traffic: the peer treats unlisted groups as missing here, and
-/// offers all their ids.
+/// Most groups in a summary. Exceeding it only costs traffic: the peer treats unlisted groups as
+/// missing here, and offers all their ids.
 const MAX_GROUPS: usize = 8192;
 
 /// An event for a [`SyncSession`]: from the peer, the store, the user or the clock.
@@ -67,7 +72,8 @@ pub enum SessionInput {
     RecordsRead {
         /// The records found, in the order asked for.
         records: Vec<Vec<u8>>,
-        /// Number of ids, from the start of the list, that were looked up before the budget ran out.
+        /// Number of ids, from the start of the list, that were looked up before the budget ran
+        /// out.
         looked_up: usize,
     },
     /// Answers [`SessionAction::StoreRecords`], once the records are on disk and in the index.
@@ -94,7 +100,8 @@ pub enum SessionInput {
 pub enum SessionAction {
     /// Send this message to the peer.
     Send(SyncMessage),
-    /// Read these records and answer [`SessionInput::RecordsRead`]. Stop once they have `budget` bytes.
+    /// Read these records and answer [`SessionInput::RecordsRead`]. Stop once they have `budget`
+    /// bytes.
     ReadRecords { ids: Vec<EnvelopeId>, budget: usize },
     /// Verify, store and apply these records, then answer [`SessionInput::RecordsStored`].
     StoreRecords(Vec<Vec<u8>>),
@@ -136,8 +143,8 @@ pub enum ProtocolViolation {
     Silent,
 }
 
-/// State machine of the sync protocol on one connection. It has no I/O: the caller performs its actions, and reports
-/// their results as inputs.
+/// State machine of the sync protocol on one connection. It has no I/O: the caller performs its
+/// actions, and reports their results as inputs.
 #[derive(Debug)]
 pub struct SyncSession {
     /// Group of this device's own envelopes.
@@ -146,7 +153,8 @@ pub struct SyncSession {
     peer_group: Option<DevicePrefix>,
     /// Last reported state of the peer.
     peer_state: Option<ReplicaState>,
-    /// Number of envelopes written by this device that the peer has; `None` until the peer has reported it.
+    /// Number of envelopes written by this device that the peer has; `None` until the peer has
+    /// reported it.
     own_count_at_peer: Option<u32>,
     /// Progress that was last reported to the caller.
     reported_progress: Option<PeerProgress>,
@@ -156,14 +164,15 @@ pub struct SyncSession {
     rng: SeededRng,
     hello_limit: RateLimiter,
     gossip_limit: RateLimiter,
-    /// Start of the current timeout: the time of the peer's last message, or of the start of a round.
+    /// Start of the current timeout: the time of the peer's last message, or of the start of a
+    /// round.
     last_message: Duration,
     is_closed: bool,
 }
 
 impl SyncSession {
-    /// Begins a session of `device`; [`SessionInput::Connected`] starts the first round. `seed` determines the random
-    /// intervals between rounds.
+    /// Begins a session of `device`; [`SessionInput::Connected`] starts the first round. `seed`
+    /// determines the random intervals between rounds.
     pub fn new(device: &DeviceId, seed: u64, now: Duration) -> Self {
         let mut rng = SeededRng::new(seed);
         Self {
@@ -185,7 +194,8 @@ impl SyncSession {
         }
     }
 
-    /// Processes an input and returns the resulting actions. `index` lists the envelopes of this replica.
+    /// Processes an input and returns the resulting actions. `index` lists the envelopes of this
+    /// replica.
     pub fn handle(
         &mut self,
         index: &EnvelopeIndex,
@@ -256,7 +266,8 @@ impl SyncSession {
                 out.push(SessionAction::Send(SyncMessage::Ack { bytes, state }));
             }
             SessionInput::NewEnvelopes(ids) => {
-                // Nothing is queued before the first round has begun, because that round finds these envelopes.
+                // Nothing is queued before the first round has begun, because that round finds
+                // these envelopes.
                 if self.peer_state.is_some() || !self.is_between_rounds() {
                     self.sender.add_new(&ids);
                 }
@@ -371,8 +382,8 @@ impl SyncSession {
         Ok(())
     }
 
-    /// Begins a round when one is due. During a round, fails if the peer has been silent for too long, unless the delay
-    /// may be due to this side reading or storing records.
+    /// Begins a round when one is due. During a round, fails if the peer has been silent for too
+    /// long, unless the delay may be due to this side reading or storing records.
     fn tick(
         &mut self,
         index: &EnvelopeIndex,
@@ -406,7 +417,8 @@ impl SyncSession {
         if self.round.is_over() {
             self.finish_round(index, now, out);
         }
-        // New envelopes aren't pushed while the peer is still listing its offers: the list may show that it has them.
+        // New envelopes aren't pushed while the peer is still listing its offers: the list may show
+        // that it has them.
         let has_all_offers = self.is_between_rounds() || offer_part == MessagePart::Last;
         if let Some(ids) = self.sender.next_read(has_all_offers.then_some(&self.requests)) {
             out.push(SessionAction::ReadRecords { ids, budget: READ_BYTES });
@@ -423,7 +435,8 @@ impl SyncSession {
         out.push(SessionAction::Synced { equal });
     }
 
-    /// Remembers the state that the peer reported. `by_receiver` counts the envelopes that this device wrote.
+    /// Remembers the state that the peer reported. `by_receiver` counts the envelopes that this
+    /// device wrote.
     fn set_peer_state(&mut self, state: ReplicaState) {
         self.peer_state = Some(state);
         self.own_count_at_peer = state.by_receiver.or(self.own_count_at_peer);
@@ -439,7 +452,8 @@ impl SyncSession {
         }
     }
 
-    /// Returns the state to report to the peer: the root digest, and how many envelopes written by the peer are here.
+    /// Returns the state to report to the peer: the root digest, and how many envelopes written by
+    /// the peer are here.
     fn replica_state(&self, index: &EnvelopeIndex) -> ReplicaState {
         let by_receiver = self.peer_group.map(|it| index.count_in(it));
         ReplicaState { root: index.root_digest(), by_receiver }

@@ -1,10 +1,11 @@
-//! Messages of the sync protocol ⇄ bytes. One message is one frame: `length:u32 little-endian | postcard`.
+//! Messages of the sync protocol ⇄ bytes. One message is one frame:
+//! `length:u32 little-endian | postcard`.
 //!
-//! Each version of the protocol has its own name in the connection handshake (ALPN), so devices with different versions
-//! never exchange messages.
+//! Each version of the protocol has its own name in the connection handshake (ALPN), so devices
+//! with different versions never exchange messages.
 //!
-//! **Invariant:** any bytes lead to a message or an error. [`MAX_FRAME`] limits the memory that a message takes. The
-//! order of variants and fields is the format.
+//! **Invariant:** any bytes lead to a message or an error. [`MAX_FRAME`] limits the memory that a
+//! message takes. The order of variants and fields is the format.
 
 mod disconnect_reason;
 
@@ -30,7 +31,8 @@ pub const MAX_IDS: usize = 4096;
 /// Limit of a gossip message in bytes.
 pub const MAX_GOSSIP: usize = 1024;
 
-/// Message between two replicas. [`engine::session`](crate::transport::engine::session) explains their order, groups and buckets.
+/// Message between two replicas. [`engine::session`](crate::transport::engine::session) explains
+/// their order, groups and buckets.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SyncMessage {
     /// Starts a round with the device and the state of the sender.
@@ -96,8 +98,8 @@ pub enum MessagePart {
 pub struct ReplicaState {
     /// Digest of everything.
     pub root: RootDigest,
-    /// Number of envelopes written by the receiver's device that the sender has; `None` if the sender doesn't know yet
-    /// which device that is.
+    /// Number of envelopes written by the receiver's device that the sender has; `None` if the
+    /// sender doesn't know yet which device that is.
     pub by_receiver: Option<u32>,
 }
 

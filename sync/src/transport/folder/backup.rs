@@ -1,7 +1,8 @@
 //! Rules that only backups have: dated copies, and the trial restore.
 //!
-//! One damaged file of records hides all later ones of its authors. So a backup also has *dated copies*, each with all
-//! records and for the recovery code of its day. They never count as present: every record is in an ordinary file too.
+//! One damaged file of records hides all later ones of its authors. So a backup also has *dated
+//! copies*, each with all records and for the recovery code of its day. They never count as
+//! present: every record is in an ordinary file too.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -95,7 +96,8 @@ impl FolderSync {
         copies
     }
 
-    /// Returns the files of a new dated copy; none if a recent one exists that the current recovery code opens.
+    /// Returns the files of a new dated copy; none if a recent one exists that the current recovery
+    /// code opens.
     pub(super) fn due_copy(
         &self,
         replica: &mut Replica,
@@ -126,7 +128,8 @@ impl FolderSync {
         parts.into_iter().map(|it| pack_records(replica, &kind, it, now)).collect()
     }
 
-    /// Remembers the newest dated copy while the user has the current code. It stays if another owner replaces the code.
+    /// Remembers the newest dated copy while the user has the current code. It stays if another
+    /// owner replaces the code.
     pub(super) fn note_restorable_copy(&mut self, replica: &mut Replica) -> Result<(), StoreError> {
         if self.kind == FolderKind::Backup && replica.code_access()? == CodeAccess::Known {
             let newest = self.copies_of(replica.identity().device_id()).into_values().next_back();
@@ -137,8 +140,8 @@ impl FolderSync {
 
     /// Returns the files of those dated copies of this device that newer, complete ones replace.
     ///
-    /// The last copy from before an order to erase stays until the user agrees to the order. Only a device that is
-    /// restored without the order can make it void.
+    /// The last copy from before an order to erase stays until the user agrees to the order. Only a
+    /// device that is restored without the order can make it void.
     pub(super) fn surplus_copies(&self, replica: &Replica) -> BTreeSet<String> {
         let pending = pending_erasures(replica, &[self]);
         let mut orders: Vec<EnvelopeId> = pending.into_iter().flat_map(|it| it.orders).collect();

@@ -1,11 +1,12 @@
-//! Reading a folder on a device that isn't in the workspace yet: a newcomer's, or one that is being restored.
+//! Reading a folder on a device that isn't in the workspace yet: a newcomer's, or one that is being
+//! restored.
 //!
 //! ```text
 //! refusal = "MUSTERREFUSAL" | ver:1 | check:32 | device:32 | age( reason )       check = BLAKE3(of what follows)
 //! ```
 //!
-//! A refusal isn't signed, because a newcomer knows no member's key. So it is only shown, and the newcomer keeps
-//! waiting.
+//! A refusal isn't signed, because a newcomer knows no member's key. So it is only shown, and the
+//! newcomer keeps waiting.
 
 use muster_base::ids::{DeviceId, EnvelopeId, KeyId, WorkspaceId};
 use muster_model::control::op::DeviceCard;
@@ -51,8 +52,8 @@ pub struct FolderCopy {
     pub attachments: Vec<Vec<u8>>,
     /// Purpose for which its writers used it.
     pub kind: FolderKind,
-    /// Whether it has an intact file that was written for another code, under a key that `records` don't know. If there
-    /// are records, the code was replaced after them.
+    /// Whether it has an intact file that was written for another code, under a key that `records`
+    /// don't know. If there are records, the code was replaced after them.
     pub has_other_code: bool,
 }
 
@@ -61,7 +62,8 @@ pub fn request_path(bytes: &[u8]) -> String {
     format!("requests/{}.muster", hex_prefix(blake3::hash(bytes).as_bytes(), 8))
 }
 
-/// Returns whether a device without a control key may learn anything from a file with these first bytes.
+/// Returns whether a device without a control key may learn anything from a file with these first
+/// bytes.
 pub fn is_for_newcomers(first: &[u8]) -> bool {
     is_refusal(first)
         || first.starts_with(MOVE_MAGIC)
@@ -107,7 +109,8 @@ pub fn read_with_code(
     Ok(FolderCopy { records, attachments: intake.attachments, kind, has_other_code })
 }
 
-/// Returns the control keys of the files that were encrypted for devices and a recovery code, but not for `code`.
+/// Returns the control keys of the files that were encrypted for devices and a recovery code, but
+/// not for `code`.
 fn keys_for_other_codes(workspace: WorkspaceId, code: &Identity, files: &ReadFiles) -> Vec<KeyId> {
     let keys = BundleKeys { identity: code, passphrase: None };
     let mut found = Vec::new();
@@ -122,7 +125,8 @@ fn keys_for_other_codes(workspace: WorkspaceId, code: &Identity, files: &ReadFil
     found
 }
 
-/// Returns the file that tells the device of `card` why it may not join; `None` if the card has no usable key.
+/// Returns the file that tells the device of `card` why it may not join; `None` if the card has no
+/// usable key.
 pub(super) fn seal_refusal(card: &DeviceCard, reason: &str) -> Option<Vec<u8>> {
     let sealed = keys::encrypt_for(&card.recipient, reason.as_bytes()).ok()?;
     let content = [card.device.as_bytes().as_slice(), &sealed].concat();
@@ -134,8 +138,8 @@ pub(crate) fn is_refusal(first: &[u8]) -> bool {
     first.starts_with(REFUSAL_MAGIC)
 }
 
-/// Returns the device that a refusal is for, and the reason, which only that device can decrypt; `None` if the file is
-/// damaged or no refusal.
+/// Returns the device that a refusal is for, and the reason, which only that device can decrypt;
+/// `None` if the file is damaged or no refusal.
 pub(super) fn parse_refusal(bytes: &[u8]) -> Option<(DeviceId, &[u8])> {
     let (check, content) = bytes.strip_prefix(REFUSAL_MAGIC)?.split_first_chunk::<32>()?;
     let (device, sealed) = content.split_first_chunk()?;

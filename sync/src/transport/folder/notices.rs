@@ -1,10 +1,12 @@
-//! Changes of a folder that its user has to know of: a facilitator has moved to another one, or a backup has lost files.
+//! Changes of a folder that its user has to know of: a facilitator has moved to another one, or a
+//! backup has lost files.
 //!
 //! ```text
 //! move notice = "MUSTERMOVED" | ver:1 | bundle whose only record is: device:32 | signature:64 | name of the new folder
 //! ```
 //!
-//! A notice without a name says that the folder was turned off. It is for invited people, who can't read the switch.
+//! A notice without a name says that the folder was turned off. It is for invited people, who can't
+//! read the switch.
 //!
 //! **Invariant:** a notice is only shown. No device changes its folders until its user chooses one.
 
@@ -31,7 +33,8 @@ pub(super) const MOVE_MAGIC: &[u8] = b"MUSTERMOVED\x01";
 /// Most characters of a folder's name that are shown.
 const MAX_NAME: usize = 100;
 
-/// A warning about a folder that works. It stays until the user replaces the folder or adds it again.
+/// A warning about a folder that works. It stays until the user replaces the folder or adds it
+/// again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FolderNotice {
@@ -49,8 +52,8 @@ fn signed_bytes(workspace: WorkspaceId, name: &[u8]) -> Vec<u8> {
     [b"muster folder moved v1".as_slice(), workspace.as_bytes(), name].concat()
 }
 
-/// Returns the notice that this device has moved to the folder called `to`; `None` unless the user is a facilitator or
-/// an owner.
+/// Returns the notice that this device has moved to the folder called `to`; `None` unless the user
+/// is a facilitator or an owner.
 pub(crate) fn pack_move_notice(
     replica: &mut Replica,
     to: &str,
@@ -113,8 +116,8 @@ impl FolderSync {
         })
     }
 
-    /// Prepares a folder that the user has just added. It may be a copy of one of `others`, whose receipts and notices
-    /// then say nothing about the users of this one.
+    /// Prepares a folder that the user has just added. It may be a copy of one of `others`, whose
+    /// receipts and notices then say nothing about the users of this one.
     pub fn begin_beside<'a>(&mut self, others: impl IntoIterator<Item = &'a Self>) {
         self.owes_receipt = true;
         for (path, file) in others.into_iter().flat_map(|it| &it.files) {
@@ -125,13 +128,15 @@ impl FolderSync {
         }
     }
 
-    /// Returns whether it has a file that `other` had. Names are unique, so one folder is a copy of the other.
+    /// Returns whether it has a file that `other` had. Names are unique, so one folder is a copy of
+    /// the other.
     pub fn shares_files_with(&self, other: &Self) -> bool {
         self.files.iter().any(|(path, it)| it.bundle().is_some() && other.files.contains_key(path))
     }
 
-    /// Notes whether content was deleted from a backup. `listed_at` is the time at which `listing` was begun: another
-    /// process may have written files since. Call it before [`Self::files_to_read`].
+    /// Notes whether content was deleted from a backup. `listed_at` is the time at which `listing`
+    /// was begun: another process may have written files since. Call it before
+    /// [`Self::files_to_read`].
     pub fn note_losses(
         &mut self,
         listing: &FolderListing,
@@ -139,7 +144,8 @@ impl FolderSync {
         listed_at: Timestamp,
     ) {
         let had_unknown_files = std::mem::take(&mut self.had_unknown_files);
-        // Unknown files may hold the content: they were merged or renamed, or two sticks take turns at this path.
+        // Unknown files may hold the content: they were merged or renamed, or two sticks take turns
+        // at this path.
         let mut unknown = listing.iter().filter(|(path, _)| {
             !self.files.contains_key(path_behind_placeholder(path).as_ref().unwrap_or(path))
         });

@@ -21,7 +21,8 @@ use crate::{
     store::{StoreError, attachments::parse_stored_file},
 };
 
-/// Most bytes that are read at once. The smallest files come first, so that only attached files have to wait.
+/// Most bytes that are read at once. The smallest files come first, so that only attached files
+/// have to wait.
 const MAX_BATCH: u64 = 256 << 20;
 /// Time after which a file of a backup is read again. No colleague would notice that it is damaged.
 const CHECK_MS: u64 = 7 * DAY_MS;
@@ -53,14 +54,16 @@ pub struct RequestOutcome {
     pub is_admitted: bool,
 }
 
-/// Returns whether a file with these first bytes may be one of Muster's. No other file needs to be read further.
+/// Returns whether a file with these first bytes may be one of Muster's. No other file needs to be
+/// read further.
 pub fn is_muster_file(first: &[u8]) -> bool {
     first.starts_with(b"MUSTER")
 }
 
 impl FolderSync {
-    /// Notes what the folder holds now, and returns the files to read: new and changed ones, and those that may open
-    /// or are needed now. If [`Self::has_unread_files`] afterwards, they didn't all fit into one batch.
+    /// Notes what the folder holds now, and returns the files to read: new and changed ones, and
+    /// those that may open or are needed now. If [`Self::has_unread_files`] afterwards, they didn't
+    /// all fit into one batch.
     pub fn files_to_read(
         &mut self,
         listing: &FolderListing,
@@ -116,12 +119,14 @@ impl FolderSync {
         batch
     }
 
-    /// Forgets the files that are gone or have changed, and adds the new ones. Returns those that are only in the cloud.
+    /// Forgets the files that are gone or have changed, and adds the new ones. Returns those that
+    /// are only in the cloud.
     fn note_listing(&mut self, listing: &FolderListing, now: Timestamp) -> BTreeSet<String> {
         let mut in_cloud: BTreeSet<String> =
             listing.keys().filter_map(|it| path_behind_placeholder(it)).collect();
         in_cloud.retain(|it| !listing.contains_key(it));
-        // Files never change, so what is known of one still holds after the cloud service has freed its space.
+        // Files never change, so what is known of one still holds after the cloud service has freed
+        // its space.
         self.files.retain(|path, known| {
             listing.get(path) == Some(&known.stamp) || in_cloud.contains(path)
         });
@@ -157,8 +162,8 @@ impl FolderSync {
         self.files.values().any(is_unread)
     }
 
-    /// Stores the records of `files` in `replica`, and returns the rest of their content. Fails if the log can't be
-    /// written.
+    /// Stores the records of `files` in `replica`, and returns the rest of their content. Fails if
+    /// the log can't be written.
     pub fn take_in(
         &mut self,
         replica: &mut Replica,
@@ -235,8 +240,9 @@ impl FolderSync {
         file.content = content;
     }
 
-    /// Admits the devices that ask to join if their tickets allow it, and records the other requests for a facilitator.
-    /// `describe` words a refusal, which [`Self::next_batch`] leaves in the folder for the newcomer.
+    /// Admits the devices that ask to join if their tickets allow it, and records the other
+    /// requests for a facilitator. `describe` words a refusal, which [`Self::next_batch`] leaves in
+    /// the folder for the newcomer.
     pub fn answer_requests(
         &mut self,
         replica: &mut Replica,
@@ -278,7 +284,8 @@ impl FolderSync {
 }
 
 impl PendingRequest {
-    /// Returns whether its reply isn't in the log, and a key, a role or an admission may have arrived since it was read.
+    /// Returns whether its reply isn't in the log, and a key, a role or an admission may have
+    /// arrived since it was read.
     fn has_reply_to_read(&self, replica: &Replica) -> bool {
         let invite = self.request.invite;
         let device = self.request.card.device;
@@ -289,8 +296,8 @@ impl PendingRequest {
 }
 
 impl BundleIndex {
-    /// Returns whether it holds an attached file that is missing here. That is `true` once for each loss, because
-    /// reading it again doesn't help a file that exceeds a quota.
+    /// Returns whether it holds an attached file that is missing here. That is `true` once for each
+    /// loss, because reading it again doesn't help a file that exceeds a quota.
     fn claim_missing_attachment(&mut self, attachments: &Attachments<'_>) -> bool {
         let mut referenced =
             self.attachments.iter().filter(|it| attachments.referenced.contains_key(it));
@@ -299,7 +306,8 @@ impl BundleIndex {
     }
 }
 
-/// Returns the paths of the shortest of `files` that fit into one batch. Each file is given with its length.
+/// Returns the paths of the shortest of `files` that fit into one batch. Each file is given with
+/// its length.
 pub fn first_batch(mut files: Vec<(u64, String)>) -> Vec<String> {
     files.sort_unstable();
     let mut total = 0_u64;
@@ -365,7 +373,8 @@ pub(super) fn flaw_of(err: &BundleError) -> FileFlaw {
 /// Results of storing records, by the hash of each record.
 type RecordResults = BTreeMap<[u8; 32], IngestResult>;
 
-/// Stores each of `records` once. The control history comes first, because it says whose records are welcome.
+/// Stores each of `records` once. The control history comes first, because it says whose records
+/// are welcome.
 fn accept_all<'a>(
     replica: &mut Replica,
     records: impl Iterator<Item = &'a Vec<u8>>,
@@ -396,7 +405,8 @@ fn hash_record(record: &[u8]) -> [u8; 32] {
     *blake3::hash(record).as_bytes()
 }
 
-/// Lists the content of `bundle`, whose records were stored with `results`. Fails if a part of it was refused.
+/// Lists the content of `bundle`, whose records were stored with `results`. Fails if a part of it
+/// was refused.
 fn index_bundle(bundle: &OpenedBundle, results: &RecordResults) -> Result<BundleIndex, FileFlaw> {
     let receipt = bundle.receipt.as_ref().map(|it| (it.device, it.content_hash()));
     let mut index = BundleIndex { key: bundle.cover.key, receipt, ..BundleIndex::default() };

@@ -1,7 +1,8 @@
 //! Writing a folder: what this device has to put there and when, and which files it deletes.
 //!
-//! All cleaning up works in one way. A file is *retired*, so that it no longer counts as present. Whatever only that
-//! file held is then missing and gets written again. The file is deleted once nothing is missing.
+//! All cleaning up works in one way. A file is *retired*, so that it no longer counts as present.
+//! Whatever only that file held is then missing and gets written again. The file is deleted once
+//! nothing is missing.
 
 use std::collections::BTreeSet;
 
@@ -25,9 +26,11 @@ use crate::{
     replica::{Replica, TransferError},
 };
 
-/// Longest time for which answers wait. With a turn every half minute, they are written within five minutes.
+/// Longest time for which answers wait. With a turn every half minute, they are written within five
+/// minutes.
 const ANSWER_DELAY_MS: u64 = 3 * 60_000;
-/// Time for which merged files are kept, so that their replacement reaches every copy of the folder first.
+/// Time for which merged files are kept, so that their replacement reaches every copy of the folder
+/// first.
 const RETENTION_MS: u64 = 7 * DAY_MS;
 /// Most small files that a device keeps before it merges them.
 const MAX_SMALL_FILES: usize = 64;
@@ -39,7 +42,8 @@ const MAX_BATCH_BYTES: usize = 32 << 20;
 /// Reason for a turn, which decides whether answers may wait.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Urgency {
-    /// Answers are collected for some minutes. The control history and attached files are written at once.
+    /// Answers are collected for some minutes. The control history and attached files are written
+    /// at once.
     Routine,
     /// Everything is written.
     Now,
@@ -155,7 +159,8 @@ struct Writer {
     /// Subfolders from which it deletes erased content; `None` for all.
     cleaned: Option<BTreeSet<String>>,
     erased: Erased,
-    /// Erased content that stays in this backup until the user agrees. Empty if there is none in it.
+    /// Erased content that stays in this backup until the user agrees. Empty if there is none in
+    /// it.
     kept: Erased,
 }
 
@@ -200,7 +205,8 @@ impl Writer {
         }
     }
 
-    /// Returns whether `path` is in this device's subfolder. Some file systems change the case of names.
+    /// Returns whether `path` is in this device's subfolder. Some file systems change the case of
+    /// names.
     fn owns(&self, path: &str) -> bool {
         path.split_once('/').is_some_and(|(it, _)| it.eq_ignore_ascii_case(&self.subfolder))
     }
@@ -212,12 +218,14 @@ impl Writer {
             && (self.owns(path) || self.cleaned.as_ref().is_none_or(|it| it.contains(&subfolder())))
     }
 
-    /// Returns whether a file stays until the user agrees to an erasure. Any attached file may belong to that content.
+    /// Returns whether a file stays until the user agrees to an erasure. Any attached file may
+    /// belong to that content.
     fn keeps(&self, index: &BundleIndex) -> bool {
         !self.kept.is_empty() && (index.holds_any_of(&self.kept) || !index.attachments.is_empty())
     }
 
-    /// Returns whether the file must go at once, because it holds free text or attached files that were erased.
+    /// Returns whether the file must go at once, because it holds free text or attached files that
+    /// were erased.
     fn must_erase(&self, path: &str, index: &BundleIndex, attachments: &Attachments<'_>) -> bool {
         let is_gone = |id: &FileId| {
             !attachments.here.contains(id) && !attachments.referenced.contains_key(id)
@@ -227,8 +235,8 @@ impl Writer {
                 || index.was_referenced && index.attachments.iter().all(is_gone))
     }
 
-    /// Returns whether a file counts as present. One that some members can't open counts only until a better one
-    /// can be written.
+    /// Returns whether a file counts as present. One that some members can't open counts only until
+    /// a better one can be written.
     fn counts(&self, file: &KnownFile) -> bool {
         file.retired.is_none() && file.bundle().is_some_and(|it| !self.can_improve(it))
     }
@@ -270,7 +278,8 @@ impl FolderSync {
             self.pending_since = None;
             self.current_revision = Some(replica.control_revision());
         } else if urgency == Urgency::Now || self.is_time_to_write(replica, &difference.due, now) {
-            // If the files don't fit into one batch or can't be written, the next batch doesn't wait either.
+            // If the files don't fit into one batch or can't be written, the next batch doesn't
+            // wait either.
             self.pending_since = Some(Timestamp(0));
             replica.prepare_to_send()?;
             let Difference { due, expected, .. } = self.compare(replica, &writer, attachments, now);
@@ -308,7 +317,8 @@ impl FolderSync {
         self.files.remove(path);
     }
 
-    /// Returns whether a routine turn writes. Otherwise it notes since when something has been waiting.
+    /// Returns whether a routine turn writes. Otherwise it notes since when something has been
+    /// waiting.
     fn is_time_to_write(&mut self, replica: &Replica, due: &Lacking, now: Timestamp) -> bool {
         let since = *self.pending_since.get_or_insert(now);
         // A colleague who has submitted waits for the receipt.
@@ -318,8 +328,8 @@ impl FolderSync {
             || has_passed(ANSWER_DELAY_MS, since, now)
     }
 
-    /// Retires files with erased content, own files that later members can't open, and all small own files if there
-    /// are too many.
+    /// Retires files with erased content, own files that later members can't open, and all small
+    /// own files if there are too many.
     fn retire_files(
         &mut self,
         replica: &Replica,
@@ -458,15 +468,16 @@ impl FolderSync {
         self.files.iter().filter(|(path, file)| writer.counts(file) && !backup::is_copy(path))
     }
 
-    /// Returns the other current devices that use this folder, with their members. A backup relies on none.
+    /// Returns the other current devices that use this folder, with their members. A backup relies
+    /// on none.
     fn colleagues(&self, replica: &Replica, writer: &Writer) -> Vec<(DeviceId, MemberId)> {
         let writers = self.writers().into_iter().filter(|it| *it != writer.device);
         let members = writers.filter_map(|it| Some((it, *replica.control().devices.get(&it)?)));
         members.filter(|_| self.kind == FolderKind::Shared).collect()
     }
 
-    /// Returns a new receipt, unless the folder has one of this device that says the same. Nobody reads receipts in a
-    /// backup.
+    /// Returns a new receipt, unless the folder has one of this device that says the same. Nobody
+    /// reads receipts in a backup.
     fn due_receipt(
         &self,
         replica: &mut Replica,
@@ -503,7 +514,8 @@ impl FolderSync {
         refusals.collect()
     }
 
-    /// Returns the files with replies that are no longer needed. No erasure would reach the free text in them.
+    /// Returns the files with replies that are no longer needed. No erasure would reach the free
+    /// text in them.
     fn settled_replies(&self, replica: &Replica) -> impl Iterator<Item = String> {
         self.files.iter().filter_map(|(path, file)| {
             let FileContent::Request(pending) = &file.content else { return None };
@@ -516,8 +528,8 @@ impl FolderSync {
         })
     }
 
-    /// Returns the retired files whose time has come, refusals whose request is gone, and remains of interrupted
-    /// writes.
+    /// Returns the retired files whose time has come, refusals whose request is gone, and remains
+    /// of interrupted writes.
     fn files_to_delete(
         &self,
         writer: &Writer,
@@ -569,8 +581,8 @@ pub(super) fn read_records(
 
 /// Packs the `due` envelopes.
 ///
-/// If they contain keys, a new device may be waiting. It gets the whole control history in one file that it can open,
-/// and shouldn't have to wait for the `expected` envelopes either.
+/// If they contain keys, a new device may be waiting. It gets the whole control history in one file
+/// that it can open, and shouldn't have to wait for the `expected` envelopes either.
 fn pack_envelopes(
     replica: &mut Replica,
     due: &Lacking,
@@ -612,7 +624,8 @@ pub(super) fn split_records(mut records: &[Record], max_bytes: usize) -> Vec<&[R
     parts
 }
 
-/// Packs `records` into one file of `kind`. Devices that have no control key yet can open all kinds but `r`.
+/// Packs `records` into one file of `kind`. Devices that have no control key yet can open all kinds
+/// but `r`.
 pub(super) fn pack_records(
     replica: &mut Replica,
     kind: &str,
@@ -630,7 +643,8 @@ pub(super) fn pack_records(
     Ok(NewFile::new(replica.identity().device_id(), kind, bytes, FileContent::Bundle(index)))
 }
 
-/// Packs each of the `due` attached files into a file of its own, as far as they fit into one batch.
+/// Packs each of the `due` attached files into a file of its own, as far as they fit into one
+/// batch.
 fn pack_attachments(
     replica: &mut Replica,
     due: &[FileId],

@@ -61,12 +61,14 @@ impl PeerConnection {
         self.sender.send(frame).await
     }
 
-    /// Waits for the next frame and returns it without its length; `None` if the peer has finished sending.
+    /// Waits for the next frame and returns it without its length; `None` if the peer has finished
+    /// sending.
     pub async fn recv(&mut self) -> Result<Option<Vec<u8>>, NetError> {
         self.receiver.recv().await
     }
 
-    /// Closes the connection at once, and tells the peer the reason. Frames that are under way may be lost.
+    /// Closes the connection at once, and tells the peer the reason. Frames that are under way may
+    /// be lost.
     pub fn close(&self, reason: &DisconnectReason) {
         self.sender.close(reason);
     }
@@ -84,7 +86,8 @@ impl ConnectionSender {
         sent.map_err(|it| connection_error(&self.connection, it))
     }
 
-    /// Closes the connection with a reason, once the peer has received everything or after a second.
+    /// Closes the connection with a reason, once the peer has received everything or after a
+    /// second.
     pub async fn finish(mut self, reason: &DisconnectReason) {
         let ended = self.stream.finish().is_ok();
         if !ended || timeout(CLOSE_TIMEOUT, self.stream.stopped()).await.is_err() {
@@ -100,7 +103,8 @@ impl ConnectionSender {
 }
 
 impl ConnectionReceiver {
-    /// Waits for the next frame and returns it without its length; `None` if the peer has finished sending.
+    /// Waits for the next frame and returns it without its length; `None` if the peer has finished
+    /// sending.
     pub async fn recv(&mut self) -> Result<Option<Vec<u8>>, NetError> {
         let mut head = [0; LENGTH_SIZE];
         match self.stream.read_exact(&mut head).await {
@@ -114,7 +118,8 @@ impl ConnectionReceiver {
         Ok(Some(frame))
     }
 
-    /// Waits until the peer, which has finished sending, closes the connection, at most a second. Returns its reason.
+    /// Waits until the peer, which has finished sending, closes the connection, at most a second.
+    /// Returns its reason.
     pub async fn wait_for_close(&self) -> DisconnectReason {
         match timeout(CLOSE_TIMEOUT, self.connection.closed()).await {
             Ok(ConnectionError::ApplicationClosed(close)) => received_reason(&close),
@@ -123,7 +128,8 @@ impl ConnectionReceiver {
     }
 }
 
-/// Network path of a connection. It may change while the connection lasts, for example from a relay to a direct path.
+/// Network path of a connection. It may change while the connection lasts, for example from a relay
+/// to a direct path.
 #[derive(Debug, Clone)]
 pub struct ConnectionPath(Connection);
 

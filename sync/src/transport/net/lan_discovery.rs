@@ -1,7 +1,8 @@
-//! Discovery of devices on this network by multicast DNS, under names that reveal nothing to outsiders.
+//! Discovery of devices on this network by multicast DNS, under names that reveal nothing to
+//! outsiders.
 //!
-//! **Invariant:** only IP addresses with ports are announced and accepted. The relay in use isn't revealed on the
-//! network, and an announcement can't name a relay to contact.
+//! **Invariant:** only IP addresses with ports are announced and accepted. The relay in use isn't
+//! revealed on the network, and an announcement can't name a relay to contact.
 
 use std::{
     convert::Infallible,
@@ -25,7 +26,8 @@ use tokio::{
 use super::{NetworkEndpoint, NetworkHealth, network_policy};
 use crate::format::address::NetworkMode;
 
-/// Time between two queries while a device searches, and the length of a search. Every device replies to a query at once.
+/// Time between two queries while a device searches, and the length of a search. Every device
+/// replies to a query at once.
 const SEARCH_CADENCE: Duration = Duration::from_millis(700);
 const SEARCH_TIME: Duration = Duration::from_secs(10);
 /// Time between two queries afterwards. Devices that arrive later search for themselves.
@@ -56,7 +58,8 @@ impl Discovery {
         }
     }
 
-    /// Announces this device and reports others. The library's cadence and sockets are fixed, so each call starts it again.
+    /// Announces this device and reports others. The library's cadence and sockets are fixed, so
+    /// each call starts it again.
     async fn listen(&self, cadence: Duration) -> Infallible {
         let started = MdnsAddressLookup::builder()
             .service_name(&self.service)
@@ -96,8 +99,8 @@ impl Discovery {
 }
 
 impl NetworkEndpoint {
-    /// Announces this device on this network under a name and listens for others, if the mode allows. A failure is
-    /// reported as a network problem.
+    /// Announces this device on this network under a name and listens for others, if the mode
+    /// allows. A failure is reported as a network problem.
     pub async fn start_discovery(&self, service: String) {
         if !self.uses_discovery() {
             return;
@@ -118,7 +121,8 @@ impl NetworkEndpoint {
         self.searches.send_replace(());
     }
 
-    /// Waits for the next device that is discovered on this network, member or not. Waits forever without discovery.
+    /// Waits for the next device that is discovered on this network, member or not. Waits forever
+    /// without discovery.
     pub async fn next_discovered(&self) -> [u8; 32] {
         match self.discovered.lock().await.recv().await {
             Some(endpoint) => endpoint,

@@ -1,4 +1,5 @@
-//! Incoming connections: members synchronise, other devices may send one join request or introduction.
+//! Incoming connections: members synchronise, other devices may send one join request or
+//! introduction.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -48,7 +49,8 @@ pub enum IncomingConnection {
         remote: [u8; 32],
         /// The introduction, at most [`MAX_INTRODUCTION`] bytes.
         request: Vec<u8>,
-        /// Takes an empty response once the device may connect. Dropping it rejects the introduction.
+        /// Takes an empty response once the device may connect. Dropping it rejects the
+        /// introduction.
         reply: oneshot::Sender<Vec<u8>>,
     },
 }
@@ -147,8 +149,8 @@ async fn handle_request(
     else {
         return close_with_reason(connection, &DisconnectReason::NotNow);
     };
-    // The streams must live until the connection is closed. A dropped stream ends regularly, and the requester would
-    // read an empty response.
+    // The streams must live until the connection is closed. A dropped stream ends regularly, and
+    // the requester would read an empty response.
     let answered = async {
         let is_join = protocol == Protocol::Join;
         let limit = if is_join { MAX_JOIN } else { MAX_INTRODUCTION };

@@ -31,11 +31,12 @@ use crate::{
 /// Attempts to bind the usual port. A device that has just left the network may still hold it.
 const BIND_ATTEMPTS: u32 = 25;
 const BIND_INTERVAL: Duration = Duration::from_millis(20);
-/// A connection ends after three of iroh's heartbeats without any packet. QUIC's default would outlast `muster sync`.
+/// A connection ends after three of iroh's heartbeats without any packet. QUIC's default would
+/// outlast `muster sync`.
 const IDLE_TIMEOUT_MS: u32 = 15_000;
 
-/// The public relays of iroh's makers. Devices meet only at a relay that both know, so an update of iroh must not replace
-/// these names. Add new ones, and keep the old ones while they work.
+/// The public relays of iroh's makers. Devices meet only at a relay that both know, so an update of
+/// iroh must not replace these names. Add new ones, and keep the old ones while they work.
 const PUBLIC_RELAYS: [&str; 4] = [
     "https://use1-1.relay.n0.iroh.link.",
     "https://usw1-1.relay.n0.iroh.link.",
@@ -54,7 +55,8 @@ pub struct NetworkPolicy {
     pub old: OldRelays,
 }
 
-/// The relays that the team is leaving. Devices are dialled there too, but this device's address never names them.
+/// The relays that the team is leaving. Devices are dialled there too, but this device's address
+/// never names them.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct OldRelays {
     pub relays: Vec<DirectSync>,
@@ -82,15 +84,17 @@ impl NetworkPolicy {
         own.iter().flat_map(permitted_relays).collect()
     }
 
-    /// Returns the relays at which this device may be at home. Addresses from other devices can't add any.
+    /// Returns the relays at which this device may be at home. Addresses from other devices can't
+    /// add any.
     pub(super) fn allowed_relays(&self) -> BTreeSet<RelayUrl> {
         self.current_relays().into_iter().map(|it| it.url).collect()
     }
 
     /// Returns the old relays, each with its token in the URL, which must never be logged.
     ///
-    /// iroh takes tokens only from its map of relays, and may make any relay in that map this device's home. Its server
-    /// also reads a token from the URL, so the old relays can stay out of the map.
+    /// iroh takes tokens only from its map of relays, and may make any relay in that map this
+    /// device's home. Its server also reads a token from the URL, so the old relays can stay out of
+    /// the map.
     pub(super) fn old_relay_urls(&self) -> Vec<iroh::RelayUrl> {
         // An endpoint without a relay of its own can't use any.
         if self.current_relays().is_empty() {
@@ -114,13 +118,14 @@ impl NetworkPolicy {
         self.own_relay().is_some_and(|it| !restriction::is_allowed(&it.url))
     }
 
-    /// Returns the proxy through which the relays are reached. An endpoint has one proxy for all of them.
+    /// Returns the proxy through which the relays are reached. An endpoint has one proxy for all of
+    /// them.
     pub(super) fn proxy_in_use(&self) -> Option<Proxy> {
         Proxy::for_relay(self.allowed_relays().first()?, self.proxy.as_ref())
     }
 
-    /// Returns a resolver that looks up names only if there is a relay, and only with the name servers that this machine
-    /// is set to.
+    /// Returns a resolver that looks up names only if there is a relay, and only with the name
+    /// servers that this machine is set to.
     pub(super) fn name_resolver(&self) -> DnsResolver {
         let names = DnsResolver::builder().disable_fallback();
         if self.allowed_relays().is_empty() { names } else { names.with_system_defaults() }.build()
@@ -163,8 +168,8 @@ pub fn public_relays() -> BTreeSet<RelayUrl> {
     PUBLIC_RELAYS.iter().filter_map(|it| it.parse().ok()).collect()
 }
 
-/// Returns the roots for the certificates of relays and proxies: the system's, which include a company's own. A machine
-/// without any gets the public roots that come with iroh.
+/// Returns the roots for the certificates of relays and proxies: the system's, which include a
+/// company's own. A machine without any gets the public roots that come with iroh.
 pub(super) fn trusted_roots() -> CaTlsConfig {
     match CaTlsConfig::system().server_cert_verifier(default_provider()) {
         Ok(verifier) => {
@@ -247,8 +252,8 @@ fn bind_sockets(builder: Builder, mode: NetworkMode, port: u16) -> Result<Builde
 /// Allows one stream per connection, which the dialling side opens.
 fn transport_config(mode: NetworkMode) -> QuicTransportConfig {
     let builder = QuicTransportConfig::builder();
-    // Assumed round trip before the first measurement. A lost first packet is sent again after three times that, and an
-    // unanswered attempt is dropped after nine times.
+    // Assumed round trip before the first measurement. A lost first packet is sent again after
+    // three times that, and an unanswered attempt is dropped after nine times.
     let builder = match mode {
         NetworkMode::Loopback | NetworkMode::Off => builder.initial_rtt(Duration::from_millis(10)),
         NetworkMode::Lan => builder.initial_rtt(Duration::from_millis(50)),
@@ -264,7 +269,8 @@ fn transport_config(mode: NetworkMode) -> QuicTransportConfig {
         .build()
 }
 
-/// Returns the port a device asks for, always the same, so that addresses in tickets outlive a restart.
+/// Returns the port a device asks for, always the same, so that addresses in tickets outlive a
+/// restart.
 pub(super) fn port_of(secret: &[u8; 32]) -> u16 {
     let id = SecretKey::from_bytes(secret).public();
     let hash = blake3::derive_key("muster port v1", id.as_bytes());
@@ -295,8 +301,8 @@ pub(super) fn may_be_dialled(
     socket.port() >= FIRST_PORT && is_one_device && is_near_enough
 }
 
-/// Returns whether packets to `ip` stay within this network: the address is private, or has the same prefix as one of
-/// this device's `own_addresses`.
+/// Returns whether packets to `ip` stay within this network: the address is private, or has the
+/// same prefix as one of this device's `own_addresses`.
 fn is_on_this_network(ip: IpAddr, own_addresses: &[IpAddr]) -> bool {
     let has_prefix_of = |own: &IpAddr| match (own.to_canonical(), ip) {
         (IpAddr::V4(own), IpAddr::V4(ip)) => {
@@ -332,10 +338,12 @@ pub(super) fn is_for_others(socket: &SocketAddr) -> bool {
     !ip.is_loopback() && !ip.is_unspecified() && !is_local_only
 }
 
-/// Orders this device's sockets so that a list which is cut off keeps those that are likely to work.
+/// Orders this device's sockets so that a list which is cut off keeps those that are likely to
+/// work.
 ///
-/// A computer has the first address in each network that it runs for containers or virtual machines, so those come last.
-/// Ranges of addresses take turns, so that many of one range don't crowd out another.
+/// A computer has the first address in each network that it runs for containers or virtual
+/// machines, so those come last. Ranges of addresses take turns, so that many of one range don't
+/// crowd out another.
 pub(super) fn rank_sockets(sockets: impl Iterator<Item = SocketAddr>) -> Vec<SocketAddr> {
     let mut kinds = Vec::new();
     let mut ranked = Vec::new();

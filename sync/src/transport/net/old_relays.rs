@@ -1,7 +1,7 @@
 //! Keeps a device reachable at the relays that its team is leaving.
 //!
-//! iroh stays connected only to its home relay, and leaves any other a minute after it last sent something there. So the
-//! device regularly dials a key that no device has.
+//! iroh stays connected only to its home relay, and leaves any other a minute after it last sent
+//! something there. So the device regularly dials a key that no device has.
 
 use std::time::Duration;
 

@@ -1,7 +1,8 @@
 //! Names (ALPN) of the protocols, such as `muster/sync/4`. Each ends with the format.
 //!
-//! Devices exchange data only if they write the same format. Both sides of a handshake still offer the older names, so that it
-//! completes, and the newer device then closes the connection. So each learns from an authenticated peer which of them has to update.
+//! Devices exchange data only if they write the same format. Both sides of a handshake still offer
+//! the older names, so that it completes, and the newer device then closes the connection. So each
+//! learns from an authenticated peer which of them has to update.
 
 use muster_base::version::{FORMAT, OLDEST_FORMAT};
 

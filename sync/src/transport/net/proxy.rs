@@ -1,6 +1,8 @@
-//! The HTTP proxy through which a relay is reached: the user's setting, or else the one that the environment names.
+//! The HTTP proxy through which a relay is reached: the user's setting, or else the one that the
+//! environment names.
 //!
-//! The setting is a file in the data directory, because joining and restoring need it before a workspace exists.
+//! The setting is a file in the data directory, because joining and restoring need it before a
+//! workspace exists.
 
 use std::{fmt, fs, io, path::Path, str::FromStr};
 
@@ -18,7 +20,8 @@ const MAX_LENGTH: usize = 1_000;
 /// Hosts that are never reached through a proxy, in the syntax of `NO_PROXY`.
 const THIS_MACHINE: &str = "localhost,127.0.0.0/8,::1";
 
-/// Validated address of a proxy: `[http[s]://][USER:PASSWORD@]HOST[:PORT]`. The login is never printed.
+/// Validated address of a proxy: `[http[s]://][USER:PASSWORD@]HOST[:PORT]`. The login is never
+/// printed.
 #[derive(Clone, PartialEq, Eq)]
 pub struct ProxyUrl {
     scheme: String,
@@ -103,8 +106,8 @@ impl Proxy {
         Self::choose(relay, setting, |name| std::env::var(name).ok())
     }
 
-    /// Chooses the user's setting, or else the first variable that names an HTTP proxy. `NO_PROXY` applies only to
-    /// variables.
+    /// Chooses the user's setting, or else the first variable that names an HTTP proxy. `NO_PROXY`
+    /// applies only to variables.
     fn choose(
         relay: &RelayUrl,
         setting: Option<&ProxyUrl>,
@@ -120,7 +123,8 @@ impl Proxy {
         if exceptions.any(|it| is_listed(relay, &it)) {
             return None;
         }
-        // Every connection to a relay is a tunnel, so the proxy for HTTPS also serves a relay without encryption.
+        // Every connection to a relay is a tunnel, so the proxy for HTTPS also serves a relay
+        // without encryption.
         let plain = ["HTTP_PROXY", "http_proxy"].into_iter().filter(|_| relay.is_unencrypted());
         let mut names = plain.chain(["HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"]);
         names.find_map(|name| {
@@ -131,8 +135,8 @@ impl Proxy {
 
 /// Returns whether `hosts`, a list in the syntax of `NO_PROXY`, includes the host of `relay`.
 fn is_listed(relay: &RelayUrl, hosts: &str) -> bool {
-    // The matcher only reports an exception to a proxy, so it is given one. It takes `*` for every name, but not for
-    // every IP address.
+    // The matcher only reports an exception to a proxy, so it is given one. It takes `*` for every
+    // name, but not for every IP address.
     let matcher = Matcher::builder().all("http://proxy").no(hosts).build();
     hosts.trim() == "*" || relay.as_str().parse().is_ok_and(|it| matcher.intercept(&it).is_none())
 }
@@ -141,7 +145,8 @@ fn is_listed(relay: &RelayUrl, hosts: &str) -> bool {
 mod tests {
     use super::*;
 
-    /// Returns the proxy for `relay` and its variable, with `environment` as `NAME=VALUE` separated by spaces.
+    /// Returns the proxy for `relay` and its variable, with `environment` as `NAME=VALUE` separated
+    /// by spaces.
     fn chosen(relay: &str, setting: Option<&str>, environment: &str) -> String {
         let variable = |name: &str| {
             let mut pairs = environment.split(' ').filter_map(|it| it.split_once('='));

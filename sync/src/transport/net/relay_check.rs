@@ -1,6 +1,8 @@
-//! Trial connection to a relay, which finds the step that fails, and the watch over an endpoint's own connection.
+//! Trial connection to a relay, which finds the step that fails, and the watch over an endpoint's
+//! own connection.
 //!
-//! iroh gives no reason while it has never reached a relay, so the reason comes from a connection of our own.
+//! iroh gives no reason while it has never reached a relay, so the reason comes from a connection
+//! of our own.
 
 use std::{convert::Infallible, future::pending, io, time::Duration};
 
@@ -26,9 +28,11 @@ const CHECK_TIMEOUT: Duration = Duration::from_secs(6);
 /// Time that an endpoint gets to connect before the first trial.
 const FIRST_CHECK_AFTER: Duration = Duration::from_secs(1);
 const CHECK_INTERVAL: Duration = Duration::from_secs(20);
-/// Interval while a name can't be resolved, as on a network that is still starting. These trials reach no relay.
+/// Interval while a name can't be resolved, as on a network that is still starting. These trials
+/// reach no relay.
 const NAME_CHECK_INTERVAL: Duration = Duration::from_secs(5);
-/// Number of checks at those intervals. A network may block the relay for weeks, so later checks are rare.
+/// Number of checks at those intervals. A network may block the relay for weeks, so later checks
+/// are rare.
 const QUICK_CHECKS: usize = 24;
 const IDLE_CHECK_INTERVAL: Duration = Duration::from_mins(2);
 /// Time without any connection after which the endpoint stops probing its relay.
@@ -44,8 +48,8 @@ pub struct RelayCheck {
     pub problem: Option<RelayProblem>,
 }
 
-/// Connects to the relays of `policy` and disconnects again. Returns the first that works, or else the one that got
-/// furthest; `None` if the policy allows no relay, in which case nothing is sent.
+/// Connects to the relays of `policy` and disconnects again. Returns the first that works, or else
+/// the one that got furthest; `None` if the policy allows no relay, in which case nothing is sent.
 ///
 /// The trial uses a new key, so that it doesn't displace a running connection of this device.
 pub async fn check_relay(policy: &NetworkPolicy) -> Option<RelayCheck> {
@@ -96,10 +100,12 @@ async fn connect(
     })
 }
 
-/// Like [`problem_of`] for a public relay, where the user has entered no address or token that could be wrong.
+/// Like [`problem_of`] for a public relay, where the user has entered no address or token that
+/// could be wrong.
 fn public_problem_of(err: &ConnectError, proxy: Option<&Proxy>) -> RelayProblem {
     match problem_of(err, proxy) {
-        // Without a valid certificate the answer isn't the relay's, but that of a hotel's login page, for example.
+        // Without a valid certificate the answer isn't the relay's, but that of a hotel's login
+        // page, for example.
         RelayProblem::NotARelay if matches!(err, ConnectError::Tls { .. }) => {
             RelayProblem::Connection
         }
@@ -120,7 +126,8 @@ fn problem_of(err: &ConnectError, proxy: Option<&Proxy>) -> RelayProblem {
     if let ConnectError::Dial { source, .. } = err {
         dial_problem(source, proxy)
     } else if let ConnectError::Tls { source, .. } = err {
-        // Errors of the TLS protocol arrive as invalid data; all others are those of the connection.
+        // Errors of the TLS protocol arrive as invalid data; all others are those of the
+        // connection.
         if source.kind() != io::ErrorKind::InvalidData {
             RelayProblem::Connection
         } else if source.to_string().contains("certificate") {
@@ -195,11 +202,12 @@ pub(super) async fn watch_relay(
     }
 }
 
-/// Lets `endpoint` probe only its home relay, and that only while it has peers. It stays connected there, and devices can
-/// still be dialled at every relay.
+/// Lets `endpoint` probe only its home relay, and that only while it has peers. It stays connected
+/// there, and devices can still be dialled at every relay.
 ///
-/// iroh 1.4 repeats a handshake with each relay that it probes every 23 seconds, which costs over 1 MB an hour. The probe
-/// finds this device's public address, without which no connection becomes direct.
+/// iroh 1.4 repeats a handshake with each relay that it probes every 23 seconds, which costs over 1
+/// MB an hour. The probe finds this device's public address, without which no connection becomes
+/// direct.
 async fn probe_while_needed(
     endpoint: &Endpoint,
     policy: &NetworkPolicy,
@@ -242,8 +250,8 @@ async fn probe_only(
     }
 }
 
-/// Lets `endpoint` try the relays again with the current name servers. iroh reads those only when an interface changes,
-/// which can be before the system has set them.
+/// Lets `endpoint` try the relays again with the current name servers. iroh reads those only when
+/// an interface changes, which can be before the system has set them.
 async fn reconnect(endpoint: &Endpoint, policy: &NetworkPolicy) {
     let (Ok(resolver), Ok(mode)) = (endpoint.dns_resolver(), policy.relay_mode()) else { return };
     resolver.reset();

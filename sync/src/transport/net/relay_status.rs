@@ -24,7 +24,8 @@ impl RelayStatus {
 /// A step of connecting to a relay. Steps are ordered as they are taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RelayStep {
-    /// Looking up the name of the relay. With a proxy it is the proxy's name, because the proxy looks up the relay.
+    /// Looking up the name of the relay. With a proxy it is the proxy's name, because the proxy
+    /// looks up the relay.
     Name,
     /// Asking the proxy for a tunnel, if there is a proxy.
     Proxy,
@@ -61,11 +62,13 @@ pub enum RelayProblem {
     Connection,
     /// The port answers, but not with the relay's protocol.
     NotARelay,
-    /// The certificate has expired, is for another name, or has a root that this machine doesn't trust.
+    /// The certificate has expired, is for another name, or has a root that this machine doesn't
+    /// trust.
     Certificate,
     /// The relay denies access.
     Token,
-    /// A public relay answers, but turns this program away. They serve only recent versions of iroh.
+    /// A public relay answers, but turns this program away. They serve only recent versions of
+    /// iroh.
     Version,
 }
 

@@ -1,6 +1,7 @@
 //! The relays that this computer's administrator allows.
 //!
-//! The list holds for the whole process, so that no endpoint or trial connection can be set up without it.
+//! The list holds for the whole process, so that no endpoint or trial connection can be set up
+//! without it.
 
 use std::{collections::BTreeSet, sync::OnceLock};
 
@@ -28,7 +29,8 @@ impl AllowedRelays {
         self.0.iter().map(String::as_str)
     }
 
-    /// Keeps this process from contacting any other relay. Call it before the first node starts; later calls change nothing.
+    /// Keeps this process from contacting any other relay. Call it before the first node starts;
+    /// later calls change nothing.
     pub fn enforce(&self) {
         RESTRICTION.get_or_init(|| self.clone());
     }

@@ -38,7 +38,8 @@ fn secret_with_free_port() -> [u8; 32] {
     }
 }
 
-/// Returns the output of `future` if it is ready within `ticks` of 10 ms. A stall of the machine costs only one tick.
+/// Returns the output of `future` if it is ready within `ticks` of 10 ms. A stall of the machine
+/// costs only one tick.
 async fn within_ticks<T>(ticks: u32, future: impl Future<Output = T>) -> Option<T> {
     let mut future = Box::pin(future);
     for _ in 0..ticks {
@@ -225,7 +226,8 @@ async fn messages_sent_just_before_disconnecting_arrive() {
     let (ann, bob) = ann_and_bob().await;
     let (dialler, mut listener) = connect_devices(&ann, &bob).await;
     let (mut sender, _receiver) = dialler.split();
-    // More than QUIC sends before the first acknowledgement, and little enough for the second that `finish` waits.
+    // More than QUIC sends before the first acknowledgement, and little enough for the second that
+    // `finish` waits.
     let big = SyncMessage::Push { records: vec![vec![7; 25_000]], state: ReplicaState::default() };
     let send_all = async {
         for _ in 0..4 {

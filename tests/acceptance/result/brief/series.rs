@@ -1,4 +1,5 @@
-//! The words on the page from one review to the next. `tests/laws` checks the same rules on random series.
+//! The words on the page from one review to the next. `tests/laws` checks the same rules on random
+//! series.
 
 use std::fs;
 

@@ -1,4 +1,5 @@
-//! The report's chapters on dimensions, the facilitator's paragraphs in them, and the reasons of imported controls.
+//! The report's chapters on dimensions, the facilitator's paragraphs in them, and the reasons of
+//! imported controls.
 
 use std::fs;
 

@@ -78,7 +78,8 @@ fn count_json(bytes: &[u8]) -> ReportCounts {
 fn count_csv(bytes: &[u8]) -> ReportCounts {
     let records = csv_records(bytes);
     let questions: BTreeSet<&str> = records.iter().map(|it| &it[0]).collect();
-    // If a person's only answer is late or conflicting, the row has just a remark. It still counts as an answer.
+    // If a person's only answer is late or conflicting, the row has just a remark. It still counts
+    // as an answer.
     let remark_column = sheet::COLUMNS.len() + sheet::INFO_COLUMNS.len();
     let answers = records.iter().filter(|record| {
         let mut columns = (1..sheet::COLUMNS.len()).chain([remark_column]);

@@ -1,4 +1,5 @@
-//! The page, the slides and the report don't say who answered what. The record does, and says that it is for members.
+//! The page, the slides and the report don't say who answered what. The record does, and says that
+//! it is for members.
 
 use std::{fmt::Write as _, fs, sync::Arc};
 
@@ -68,7 +69,8 @@ pub(super) fn assert_lacks(text: &str, needles: &[&str]) {
     }
 }
 
-/// Checks that `sentence` is once in the report's basis and nowhere else, and that no deliverable has `details`.
+/// Checks that `sentence` is once in the report's basis and nowhere else, and that no deliverable
+/// has `details`.
 pub(crate) fn assert_only_counted(device: &Device, sentence: &str, details: &[&str]) {
     let report = export(device, "md", &[]);
     let short = page_and_slides(device);
@@ -78,7 +80,8 @@ pub(crate) fn assert_only_counted(device: &Device, sentence: &str, details: &[&s
     assert_lacks(&(report + &short), details);
 }
 
-/// Returns the text of every deliverable in every format and language. For PDF it is the document that the template gets.
+/// Returns the text of every deliverable in every format and language. For PDF it is the document
+/// that the template gets.
 fn deliverables(workspace: &Workspace, id: ReviewId) -> Vec<String> {
     let review = &workspace.reviews[&id];
     let source =
@@ -222,7 +225,8 @@ fn answers_to_open_questions_are_only_in_the_record() {
     assert_only_in_record(&["fog over the pier"]);
 }
 
-/// Returns a review of the default framework in which Özlem gave level 1 throughout, and Paul level 4.
+/// Returns a review of the default framework in which Özlem gave level 1 throughout, and Paul
+/// level 4.
 pub(super) fn review_with_a_critic() -> (TempDir, Device) {
     let folder = tempfile::tempdir().unwrap();
     let ana = Device::new(folder.path().join("ana"));
@@ -463,7 +467,8 @@ fn a_statement_of_applicability_has_only_the_facilitators_words() {
         assert_has(&report, &["We have no premises.", "The insurer requires it."]);
         assert_lacks(&report, &["walnut", "quince"]);
     }
-    // A reason that the facilitator repeats is theirs. Devices that can't read the original have to print the same.
+    // A reason that the facilitator repeats is theirs. Devices that can't read the original have to
+    // print the same.
     ana.ok(&["agree", "A.7.3", "--na", "quince", "--kind", "agreed"]);
     assert_has(&export(&ana, "md", &[]), &["quince"]);
 }

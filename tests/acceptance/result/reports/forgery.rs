@@ -1,4 +1,5 @@
-//! No change of a signed file passes the check against its issuer's code, whatever the forger does with the signature.
+//! No change of a signed file passes the check against its issuer's code, whatever the forger does
+//! with the signature.
 
 use std::{collections::BTreeSet, fs};
 

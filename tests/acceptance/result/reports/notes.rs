@@ -1,4 +1,5 @@
-//! Interview notes reach no file unless they are picked as quotes, and a signed report doesn't depend on people's words.
+//! Interview notes reach no file unless they are picked as quotes, and a signed report doesn't
+//! depend on people's words.
 
 use std::fs;
 
@@ -16,7 +17,8 @@ fn run(device: &Device, line: &str) -> String {
     device.ok(&line.split(' ').collect::<Vec<_>>())
 }
 
-/// Returns the texts of the page and the report in every format. PDF is made from the same document as these.
+/// Returns the texts of the page and the report in every format. PDF is made from the same document
+/// as these.
 fn deliverables(device: &Device) -> String {
     let reports = ["md", "docx", "pptx"].map(|it| export(device, it, &[]));
     reports.concat() + &device.page()

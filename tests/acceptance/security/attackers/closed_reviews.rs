@@ -1,4 +1,5 @@
-//! Attack on a closed, signed review: Mallory, a facilitator with a modified program, tries to change its result.
+//! Attack on a closed, signed review: Mallory, a facilitator with a modified program, tries to
+//! change its result.
 
 use muster_base::ids::{EditId, NodeId, OptionId, ReviewId};
 use muster_model::{
@@ -113,7 +114,8 @@ async fn a_facilitator_with_a_modified_program_changes_nothing_in_a_closed_revie
         ControlOp::Submit { review, heads, keeps_earlier: false },
     ];
     let edits = dossier_edits(review, &question, high);
-    // Mallory writes all of this twice: first as if the closing weren't known, then with knowledge of it.
+    // Mallory writes all of this twice: first as if the closing weren't known, then with knowledge
+    // of it.
     for knows_closing in [false, true] {
         let known = if knows_closing { mallory.records() } else { records_before_closing.clone() };
         let mut insider = Insider::new(&mallory.identity, *workspace, &known, SeededRng::new(5));

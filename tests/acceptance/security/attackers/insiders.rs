@@ -31,7 +31,8 @@ use muster_world::{insider::Insider, rng::SeededRng};
 use super::{AttackScene, DAY, TestNode, mallory::Mallory};
 use crate::support::network_proxy::{NetworkProxy, ProxyMode};
 
-/// Returns whether one of `warnings` says that an operation has no effect for the reason `expected`.
+/// Returns whether one of `warnings` says that an operation has no effect for the reason
+/// `expected`.
 fn has_no_effect(warnings: &[Warning], expected: RejectReason) -> bool {
     let is_expected =
         |replica: &Warning| matches!(replica, Warning::NoEffect { why, .. } if *why == expected);

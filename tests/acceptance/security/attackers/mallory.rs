@@ -128,7 +128,8 @@ impl Mallory {
                 received => received.unwrap(),
             };
             let Some(frame) = received else {
-                // The device may have dialled Mallory at the same moment, and kept its own connection.
+                // The device may have dialled Mallory at the same moment, and kept its own
+                // connection.
                 assert_eq!(link.split().1.wait_for_close().await, DisconnectReason::Replaced);
                 return Box::pin(self.sync(with)).await;
             };

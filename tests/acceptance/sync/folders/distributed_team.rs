@@ -1,8 +1,9 @@
-//! A team that is never online together holds two reviews through a shared folder. After joining, no command is run
-//! only to move changes.
+//! A team that is never online together holds two reviews through a shared folder. After joining,
+//! no command is run only to move changes.
 //!
-//! `tests/system/folders` plays the same story over real synchronisation programs. `MUSTER_FOLDERS` then lists the copies of the
-//! folder, like `PATH`, and `MUSTER_CARRY` is a Bash command that returns when they are equal.
+//! `tests/system/folders` plays the same story over real synchronisation programs. `MUSTER_FOLDERS`
+//! then lists the copies of the folder, like `PATH`, and `MUSTER_CARRY` is a Bash command that
+//! returns when they are equal.
 
 use std::{cell::Cell, env, path::PathBuf, process::Command};
 
@@ -63,7 +64,8 @@ impl Company {
         asked["verification_words"].as_str().unwrap_or_default().to_owned()
     }
 
-    /// Reveals, signs and closes the review. Returns the signed fingerprint, which all `devices` have to show.
+    /// Reveals, signs and closes the review. Returns the signed fingerprint, which all `devices`
+    /// have to show.
     fn finish_review(&self, title: &str, devices: &[&str]) -> Value {
         // Without --yes, the reveal fails unless all submissions have arrived.
         self.on("Ana").ok(&["review", "end"]);

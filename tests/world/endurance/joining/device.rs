@@ -90,7 +90,8 @@ impl Device {
         to.node.import_bundle(bytes, None, BundleImportMode::Apply).await.is_ok()
     }
 
-    /// Submits again if the answers are shown as unsent, as they are after an invitation with another group key.
+    /// Submits again if the answers are shown as unsent, as they are after an invitation with
+    /// another group key.
     pub(super) async fn submit_if_unsent(&self, review: ReviewId) {
         let workspace = self.workspace();
         let lane = workspace.me.and_then(|me| workspace.reviews.get(&review)?.lanes.get(&me));

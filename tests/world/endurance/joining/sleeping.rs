@@ -1,4 +1,5 @@
-//! The law of delivery: answers are shown as delivered only if the facilitator has the latest ones, with all their files.
+//! The law of delivery: answers are shown as delivered only if the facilitator has the latest ones,
+//! with all their files.
 //!
 //! Three devices wake and sleep at random, also in the middle of a transfer.
 

@@ -19,7 +19,8 @@ use muster_world::{
 use super::team::{Name, Team, identity};
 
 impl Team {
-    /// Lets a device that has lost its rights imitate the last change of keys. One member's copies are false.
+    /// Lets a device that has lost its rights imitate the last change of keys. One member's copies
+    /// are false.
     pub(super) fn forge_keys(&mut self) -> Result<(), String> {
         let shown = self.devices.values_mut().map(Replica::snapshot);
         let shown = shown.max_by_key(|it| it.events.len()).unwrap();

@@ -92,7 +92,8 @@ impl View {
             .is_some_and(|it| it.secrecy == Secrecy::Open || it.state != ReviewState::Open)
     }
 
-    /// Returns whether an envelope of `writer` must be readable: they may still write it, and its review goes on.
+    /// Returns whether an envelope of `writer` must be readable: they may still write it, and its
+    /// review goes on.
     fn counts(&self, writer: Name, readers: Readers) -> bool {
         let role = self.role_of(writer);
         match readers {
@@ -126,8 +127,8 @@ impl Team {
         devices.chain(codes).try_for_each(|(name, keys)| self.check_keys(name, keys, agreed))
     }
 
-    /// Checks that `holder` decrypts only what they may read in the writer's history or in one that extends it, and all
-    /// that they may read in the end.
+    /// Checks that `holder` decrypts only what they may read in the writer's history or in one that
+    /// extends it, and all that they may read in the end.
     fn check_keys(&self, name: Name, holder: Identity, end: Option<&View>) -> Result<(), String> {
         let id = holder.device_id();
         let envelopes = self.envelopes.values().cloned().collect::<Vec<_>>();
@@ -252,7 +253,8 @@ impl Team {
     }
 }
 
-/// Checks that all members' devices show the same history and comments, and the same levels and notes where both may.
+/// Checks that all members' devices show the same history and comments, and the same levels and
+/// notes where both may.
 fn check_agreement(end: &View, views: &[(Name, View)]) -> Result<(), String> {
     let members: Vec<_> =
         views.iter().filter(|&&(device, _)| end.role_of(device).is_some()).collect();

@@ -173,7 +173,8 @@ impl Team {
         self.replica(device).commit_edit(edit, NOW).ok().map(|it| ReviewId::of_op(it[0]))
     }
 
-    /// Adds the envelopes that `device` has written since the last call to `envelopes`, and returns their ids.
+    /// Adds the envelopes that `device` has written since the last call to `envelopes`, and returns
+    /// their ids.
     fn collect_written(&mut self, device: Name) -> Vec<EnvelopeId> {
         let all = self.devices[device].index().all_ids().map(|(id, _)| id);
         let new: Vec<_> = all.filter(|it| !self.envelopes.contains_key(it)).collect();
@@ -188,7 +189,8 @@ impl Team {
         self.devices[device].index().all_ids().map(|(id, _)| self.envelopes[&id].clone()).collect()
     }
 
-    /// Delivers envelopes, and lets the device write its due operations. Returns whether any was new.
+    /// Delivers envelopes, and lets the device write its due operations. Returns whether any was
+    /// new.
     pub(super) fn deliver(&mut self, log: &[VerifiedEnvelope], to: Name) -> bool {
         let replica = self.replica(to);
         let new = log.iter().filter(|it| !replica.index().contains(&it.id()));
@@ -260,7 +262,8 @@ impl Team {
         self.sync_all()
     }
 
-    /// Writes for each audience that the device's role allows: a comment, an answer with a note, and an address.
+    /// Writes for each audience that the device's role allows: a comment, an answer with a note,
+    /// and an address.
     fn write(&mut self, device: Name) -> Result<(), String> {
         let view = View::of(self.devices.get_mut(device).unwrap(), &self.codes);
         let (Some(me), Some(review)) = (view.shown.own_member(), view.shown.current_review())

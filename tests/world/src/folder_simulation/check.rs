@@ -1,4 +1,5 @@
-//! Checks at the end of a run, once the folder works well and the members have used it for some days.
+//! Checks at the end of a run, once the folder works well and the members have used it for some
+//! days.
 
 use muster_model::content::edit::Edit;
 use muster_sync::format::{
@@ -27,8 +28,8 @@ impl Team {
         names
     }
 
-    /// Lets the members visit the folder once a day, one after the other, until they change nothing for three days.
-    /// Removed devices visit it once more, and never again.
+    /// Lets the members visit the folder once a day, one after the other, until they change nothing
+    /// for three days. Removed devices visit it once more, and never again.
     fn settle(&mut self) -> Result<(), String> {
         self.story.push("the folder works well from now on".to_owned());
         for name in self.clients.keys().cloned().collect::<Vec<_>>() {
@@ -71,7 +72,8 @@ impl Team {
         Ok(())
     }
 
-    /// Checks that all members have the same envelopes, attached files and result, and know that of each other.
+    /// Checks that all members have the same envelopes, attached files and result, and know that of
+    /// each other.
     fn check_same(&mut self, members: &[String]) -> Result<(), String> {
         let expected = self.world.device("ana").replica.index().root_digest();
         let of_ana = self.world.snapshot("ana").reviews.get(&self.review).cloned();
@@ -101,7 +103,8 @@ impl Team {
         Ok(())
     }
 
-    /// Checks that whoever still waits to join is told why, unless they were admitted and removed again.
+    /// Checks that whoever still waits to join is told why, unless they were admitted and removed
+    /// again.
     fn check_requests_answered(&mut self) -> Result<(), String> {
         let members = self.world.snapshot("ana").members;
         for name in self.newcomers.keys().cloned().collect::<Vec<_>>() {
@@ -114,8 +117,8 @@ impl Team {
         Ok(())
     }
 
-    /// Checks that no file of the folder has the content of free text that Ana's device has erased, and that no
-    /// cut file may hold some.
+    /// Checks that no file of the folder has the content of free text that Ana's device has erased,
+    /// and that no cut file may hold some.
     fn check_erased_text(&mut self) -> Result<(), String> {
         let parse = |records: Vec<Vec<u8>>| {
             records.into_iter().filter_map(|it| SealedEnvelope::parse(&it).ok())
@@ -146,7 +149,8 @@ impl Team {
         Ok(())
     }
 
-    /// Checks that a removed device opens no file whose writer knew of the removal, even if it gets all records.
+    /// Checks that a removed device opens no file whose writer knew of the removal, even if it gets
+    /// all records.
     fn check_removed(&mut self, members: &[String]) -> Result<(), String> {
         let records = self.world.records("ana");
         for name in self.clients.keys().filter(|it| !members.contains(it)) {

@@ -24,7 +24,8 @@ impl CloudFile {
 
 type Files = BTreeMap<String, CloudFile>;
 
-/// Returns the paths of `files`, the oldest file first. Names contain random hashes, so a seed can't choose by them.
+/// Returns the paths of `files`, the oldest file first. Names contain random hashes, so a seed
+/// can't choose by them.
 fn paths_by_age(files: &Files) -> Vec<String> {
     let mut paths: Vec<_> = files.iter().map(|(path, it)| (it.version, path.clone())).collect();
     paths.sort();
@@ -114,7 +115,8 @@ impl Cloud {
         copy.changed.push(path.to_owned());
     }
 
-    /// Brings the changes of `device` to the server. With `rng`, about half of them are left for later.
+    /// Brings the changes of `device` to the server. With `rng`, about half of them are left for
+    /// later.
     pub(super) fn upload(&mut self, device: &str, mut rng: Option<&mut SeededRng>) {
         let copy = self.copies.entry(device.to_owned()).or_default();
         let is_now = |_: &mut String| rng.as_mut().is_none_or(|it| it.once_in(2));
@@ -127,7 +129,8 @@ impl Cloud {
         self.history.push(self.server.clone());
     }
 
-    /// Brings the server's changes to `device`. With `rng`, some are left for later, and some files arrive in part.
+    /// Brings the server's changes to `device`. With `rng`, some are left for later, and some files
+    /// arrive in part.
     pub(super) fn download(&mut self, device: &str, mut rng: Option<&mut SeededRng>) {
         let mut copy = self.copies.remove(device).unwrap_or_default();
         for path in [paths_by_age(&copy.files), paths_by_age(&self.server)].concat() {

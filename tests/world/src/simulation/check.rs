@@ -1,6 +1,8 @@
-//! Checks during and after a simulation. Ana owns the workspace, and her first device, `ana`, is the reference.
+//! Checks during and after a simulation. Ana owns the workspace, and her first device, `ana`, is
+//! the reference.
 //!
-//! The note of every answer begins with `needle-AUTHOR-`, so that checks can search a snapshot for leaked answers.
+//! The note of every answer begins with `needle-AUTHOR-`, so that checks can search a snapshot for
+//! leaked answers.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -54,7 +56,8 @@ fn without_warnings(snapshot: &Workspace) -> Workspace {
     Workspace { warnings: Vec::new(), expired: Vec::new(), ..snapshot.clone() }
 }
 
-/// Returns the part of the snapshot that all devices agree on. Each device reports only its own member's sealed answers.
+/// Returns the part of the snapshot that all devices agree on. Each device reports only its own
+/// member's sealed answers.
 fn shared_part(snapshot: &Workspace) -> Workspace {
     let mut shared =
         Workspace { own_sealed_answers: BTreeSet::new(), ..without_warnings(snapshot) };
@@ -62,8 +65,9 @@ fn shared_part(snapshot: &Workspace) -> Workspace {
     shared
 }
 
-/// Removes the late answers that only their author may be able to read. A demotion voids the announcement of a lane's key,
-/// and a finished review takes no new one. The answers that count stay, and are compared.
+/// Removes the late answers that only their author may be able to read. A demotion voids the
+/// announcement of a lane's key, and a finished review takes no new one. The answers that count
+/// stay, and are compared.
 fn remove_unannounced_answers(snapshot: &mut Workspace) {
     let void = snapshot.events.iter().filter(|it| {
         matches!(it.what.kind, EventKind::AnnouncedKey(_))
@@ -83,8 +87,8 @@ fn remove_unannounced_answers(snapshot: &mut Workspace) {
 impl Simulation {
     /// Describes the differences between two views of one device.
     ///
-    /// Warnings are ignored after a removal or role change: a running and a restarted device can then hold different
-    /// keys, and so warn about different envelopes.
+    /// Warnings are ignored after a removal or role change: a running and a restarted device can
+    /// then hold different keys, and so warn about different envelopes.
     pub(super) fn difference_after(&self, before: &Workspace, after: &Workspace) -> Option<String> {
         if self.has_removals || !self.roles.is_empty() {
             difference(&without_warnings(before), &without_warnings(after))
@@ -105,7 +109,8 @@ impl Simulation {
         Ok(())
     }
 
-    /// Checks that members, roles, invitations and the state of the review come from authorised operations only.
+    /// Checks that members, roles, invitations and the state of the review come from authorised
+    /// operations only.
     fn check_no_forgery(&self, name: &str, snapshot: &Workspace) -> Result<(), String> {
         let people: BTreeSet<&String> =
             self.person_of_device.values().chain(&self.guests).collect();
@@ -162,8 +167,8 @@ impl Simulation {
         Ok(())
     }
 
-    /// Checks that no view contains notes of others before the reveal, in any field: [`Self::check_sealed`] looks at
-    /// lanes only. Every note names its author.
+    /// Checks that no view contains notes of others before the reveal, in any field:
+    /// [`Self::check_sealed`] looks at lanes only. Every note names its author.
     fn check_no_plain_text(&mut self) -> Result<(), String> {
         for name in self.names.clone() {
             let person = self.person_of_device.get(&name).cloned().unwrap_or_default();
@@ -236,8 +241,9 @@ impl Simulation {
         })
     }
 
-    /// Checks that no submitted answer counts as late: all devices had synced before Ana revealed the review. The check
-    /// is skipped after removals and role changes, which can leave answers that can't be submitted.
+    /// Checks that no submitted answer counts as late: all devices had synced before Ana revealed
+    /// the review. The check is skipped after removals and role changes, which can leave answers
+    /// that can't be submitted.
     fn check_nothing_is_late(&mut self) -> Result<(), String> {
         if self.closed || self.has_removals || !self.roles.is_empty() {
             return Ok(());
@@ -268,7 +274,8 @@ impl Simulation {
         Ok(())
     }
 
-    /// Returns whether Ana can reveal the review. After closing, that is possible only for a blind one.
+    /// Returns whether Ana can reveal the review. After closing, that is possible only for a blind
+    /// one.
     fn can_be_revealed(&mut self) -> bool {
         let snapshot = self.world.snapshot("ana");
         let Some(review) = snapshot.reviews.get(&self.review) else { return false };
@@ -334,8 +341,8 @@ impl Simulation {
         Ok(())
     }
 
-    /// Syncs all devices. After an erasure, the remaining ones sync again among themselves, because removed devices
-    /// don't pass everything on.
+    /// Syncs all devices. After an erasure, the remaining ones sync again among themselves, because
+    /// removed devices don't pass everything on.
     fn sync_all(&mut self) -> Result<(), String> {
         let all: Vec<usize> = (0..self.names.len()).collect();
         let mut finished = self.connect_and_deliver(&all)?;
@@ -349,7 +356,8 @@ impl Simulation {
         if finished { Ok(()) } else { Err("the devices never finish their exchange".to_owned()) }
     }
 
-    /// Connects devices in a ring, or many in a tree, and delivers all messages. Returns whether they finish.
+    /// Connects devices in a ring, or many in a tree, and delivers all messages. Returns whether
+    /// they finish.
     fn connect_and_deliver(&mut self, devices: &[usize]) -> Result<bool, String> {
         self.network.disconnect_all();
         if devices.len() > MAX_RING_DEVICES {
@@ -366,7 +374,8 @@ impl Simulation {
     /// Checks that all devices have the same envelopes, including all that were reported as saved.
     fn check_same_envelopes(&mut self) -> Result<(), String> {
         let expected = self.world.device("ana").replica.index().root_digest();
-        // Removed devices are skipped: they don't learn that content was erased, and keep requesting it.
+        // Removed devices are skipped: they don't learn that content was erased, and keep
+        // requesting it.
         let skipped = if self.erases() { self.removed_devices() } else { BTreeSet::new() };
         for name in self.names.clone().into_iter().filter(|it| !skipped.contains(it)) {
             let replica = &self.world.device(&name).replica;
@@ -386,7 +395,8 @@ impl Simulation {
         Ok(())
     }
 
-    /// Checks that all devices show the same, also after their state is rebuilt from the log in another order.
+    /// Checks that all devices show the same, also after their state is rebuilt from the log in
+    /// another order.
     fn check_same_views(&mut self, removed: &BTreeSet<String>) -> Result<(), String> {
         let review = self.world.snapshot("ana").reviews.get(&self.review).cloned();
         let is_visible_to_all =
@@ -404,8 +414,8 @@ impl Simulation {
             {
                 return Err(format!("{name} does not show what ana shows: {details}"));
             }
-            // A restart verifies all signatures, which is slow. A third of the devices restart, the others only
-            // rebuild their state.
+            // A restart verifies all signatures, which is slow. A third of the devices restart, the
+            // others only rebuild their state.
             if (n + self.answer_count).is_multiple_of(3) {
                 let mut records = self.world.records(&name);
                 SeededRng::new(u64::try_from(n).unwrap_or(0)).shuffle(&mut records);
@@ -425,7 +435,8 @@ impl Simulation {
     }
 }
 
-/// Checks that every shown answer was written by the owner of its lane, and that the dossier contains no forgery.
+/// Checks that every shown answer was written by the owner of its lane, and that the dossier
+/// contains no forgery.
 fn check_lanes(name: &str, snapshot: &Workspace, review: &Review) -> Result<(), String> {
     for lane in review.lanes.values() {
         let author = snapshot.members.get(&lane.member).map_or("?", |it| it.name.as_str());

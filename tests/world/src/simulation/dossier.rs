@@ -1,5 +1,5 @@
-//! Random edits of actions, agreed answers and sign-offs in the simulation, with a check of the author's rights. `who`
-//! is the number of the acting device.
+//! Random edits of actions, agreed answers and sign-offs in the simulation, with a check of the
+//! author's rights. `who` is the number of the acting device.
 
 use std::sync::Arc;
 
@@ -119,8 +119,8 @@ impl Simulation {
             || self.person_of_device.get(name).is_some_and(|it| self.asked_to_sign.contains(it))
     }
 
-    /// Checks that only members who were allowed to sign have signed. Without removals, attacks or changed roles, all
-    /// signatures must match the result.
+    /// Checks that only members who were allowed to sign have signed. Without removals, attacks or
+    /// changed roles, all signatures must match the result.
     pub(super) fn check_signed(&self, name: &str, snapshot: &Workspace) -> Result<(), String> {
         let Some(sign_offs) = snapshot.sign_offs.get(&self.review) else { return Ok(()) };
         let all_must_match = !self.has_removals && self.roles.is_empty() && self.attacks == 0;

@@ -10,8 +10,8 @@ use super::Simulation;
 use crate::rng::SeededRng;
 
 impl Simulation {
-    /// Tries to erase all notes. Other members must be refused. Ana, the owner, tries only on her first device:
-    /// it is never revoked, so the erasure stays valid.
+    /// Tries to erase all notes. Other members must be refused. Ana, the owner, tries only on her
+    /// first device: it is never revoked, so the erasure stays valid.
     pub(super) fn erase_notes(&mut self, who: usize) -> Result<(), String> {
         let name = self.name(who);
         if self.is_owner(&name) && (name != "ana" || !self.closed) {

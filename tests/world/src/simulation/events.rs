@@ -1,5 +1,5 @@
-//! Execution of the events of a simulation. `who`, `host`, `from` and `to` are numbers of devices. Ana owns the
-//! workspace.
+//! Execution of the events of a simulation. `who`, `host`, `from` and `to` are numbers of devices.
+//! Ana owns the workspace.
 
 #![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 
@@ -128,7 +128,8 @@ impl Simulation {
         questions.get(index).expect("the small framework has questions").id.clone()
     }
 
-    /// Records the envelopes that were reported as saved. Refusals are ignored, and a disk error restarts the device.
+    /// Records the envelopes that were reported as saved. Refusals are ignored, and a disk error
+    /// restarts the device.
     pub(super) fn record_saved(
         &mut self,
         who: usize,
@@ -250,8 +251,8 @@ impl Simulation {
         self.record_saved(who, written)
     }
 
-    /// Gives a member another role. Attackers get no higher role, because their forged operations might take effect
-    /// then.
+    /// Gives a member another role. Attackers get no higher role, because their forged operations
+    /// might take effect then.
     fn set_role(&mut self, person: usize, role: Role) -> Result<(), String> {
         let person = self.person_of_device.get(&self.name(person)).cloned().unwrap_or_default();
         let snapshot = self.world.snapshot("ana");
@@ -273,7 +274,8 @@ impl Simulation {
         self.record_saved(0, written)
     }
 
-    /// Admits a new member. Joins and bundles aren't tested with disk faults, so a pending fault is cancelled.
+    /// Admits a new member. Joins and bundles aren't tested with disk faults, so a pending fault is
+    /// cancelled.
     fn join(&mut self, host: usize) -> Result<(), String> {
         let host = self.name(host);
         let name = format!("p{}", self.names.len());
@@ -370,8 +372,8 @@ impl Simulation {
         let (file, _summary) = packed.map_err(|it| describe_error(&it))?;
         let device = self.world.device(&receiver).replica.identity().device_id();
         let snapshot = self.world.snapshot(&sender);
-        // The devices that the sender knows can open the bundle, and those that it knows as removed can't. A device that
-        // it hasn't heard of can if another member gave it the control key.
+        // The devices that the sender knows can open the bundle, and those that it knows as removed
+        // can't. A device that it hasn't heard of can if another member gave it the control key.
         let is_known =
             snapshot.members.values().flat_map(|it| &it.devices).any(|it| it.device == device);
         let card = self.world.device(&receiver).replica.identity().device_card(&receiver);
@@ -415,7 +417,8 @@ impl Simulation {
     fn crash(&mut self, who: usize, seed: u64) -> Result<(), String> {
         let name = self.name(who);
         self.network.disconnect_device(who % self.names.len());
-        // Half of the devices restart with their store, the others with all records in another order.
+        // Half of the devices restart with their store, the others with all records in another
+        // order.
         if seed.is_multiple_of(2) {
             let before = self.world.snapshot(&name);
             self.world.reopen(&name);

@@ -20,7 +20,8 @@ use muster_sync::format::{
 use super::Simulation;
 use crate::{rng::SeededRng, stolen_keys::open_all};
 
-/// The attempts to withdraw and erase free text. One may have been stored although the disk reported an error.
+/// The attempts to withdraw and erase free text. One may have been stored although the disk
+/// reported an error.
 #[derive(Default)]
 pub(super) struct FreeTextOrders {
     /// Envelopes that a device has erased.
@@ -78,8 +79,8 @@ impl Simulation {
             || !self.text_orders.erased.is_empty()
     }
 
-    /// Returns whether the device `name` has the envelope `id`. It may lack the content only if some device erased that on
-    /// an order, which may since have become void or been lost.
+    /// Returns whether the device `name` has the envelope `id`. It may lack the content only if
+    /// some device erased that on an order, which may since have become void or been lost.
     pub(super) fn keeps(&self, name: &str, id: &EnvelopeId) -> bool {
         self.world.devices.get(name).map(|it| it.replica.index()).is_some_and(|index| {
             index.knows(id)
@@ -93,8 +94,9 @@ impl Simulation {
         self.text_orders.obeyed.extend(erased);
     }
 
-    /// Checks that no device can decrypt free text that its member was never meant to read, and that erased free text is gone
-    /// from all remaining devices. Returns the number of erased texts.
+    /// Checks that no device can decrypt free text that its member was never meant to read, and
+    /// that erased free text is gone from all remaining devices. Returns the number of erased
+    /// texts.
     pub(super) fn check_free_text(&mut self) -> Result<usize, String> {
         self.note_erased_envelopes();
         let snapshot = self.world.snapshot("ana");

@@ -1,4 +1,5 @@
-//! Guests, cloned machines and restored owners, and the checks that every answer is kept and is still its author's.
+//! Guests, cloned machines and restored owners, and the checks that every answer is kept and is
+//! still its author's.
 
 use std::collections::BTreeSet;
 
@@ -37,8 +38,8 @@ impl WrittenAnswer {
 }
 
 impl Simulation {
-    /// Returns the note for the next answer. It names its author, so that checks find it under another name or where it
-    /// must not be shown.
+    /// Returns the note for the next answer. It names its author, so that checks find it under
+    /// another name or where it must not be shown.
     pub(super) fn next_note(&mut self, device: &str, author: &str, question: &NodeId) -> String {
         self.answer_count += 1;
         let note = format!("needle-{author}-{}", self.answer_count);
@@ -71,7 +72,8 @@ impl Simulation {
         self.record_saved(who, written)
     }
 
-    /// Stops expecting the answers that the device `closer` lacks. They came too late for its closing.
+    /// Stops expecting the answers that the device `closer` lacks. They came too late for its
+    /// closing.
     pub(super) fn forget_answers_unknown_to(&mut self, closer: &str) {
         let index = self.world.device(closer).replica.index();
         for answer in &mut self.answers {
@@ -152,11 +154,12 @@ impl Simulation {
         self.edit(who, Edit::ApproveDevice(*device))
     }
 
-    /// Checks that Ana finds each saved answer in the history of its author, and returns their number, and that of
-    /// the guests' among them.
+    /// Checks that Ana finds each saved answer in the history of its author, and returns their
+    /// number, and that of the guests' among them.
     ///
-    /// Left out are answers that existed only on a device that went back to a backup, and those of members who attacked
-    /// or lost a right. If a backup left a gap in a log, later changes wait for ever, and nothing is checked.
+    /// Left out are answers that existed only on a device that went back to a backup, and those of
+    /// members who attacked or lost a right. If a backup left a gap in a log, later changes wait
+    /// for ever, and nothing is checked.
     pub(super) fn check_no_answer_is_lost(&mut self) -> Result<(usize, usize), String> {
         let snapshot = self.world.snapshot("ana");
         let is_gap =

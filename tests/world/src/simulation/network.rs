@@ -24,7 +24,8 @@ pub(super) struct SimulatedNetwork {
     open: BTreeMap<DevicePair, SimulatedConnection>,
     /// Messages in transit, by their time of arrival and a serial number.
     in_transit: BTreeMap<(Duration, u64), MessageInTransit>,
-    /// Side of the divided network that each device is on. Devices on different sides can't connect.
+    /// Side of the divided network that each device is on. Devices on different sides can't
+    /// connect.
     partition: BTreeMap<usize, bool>,
     last_number: u64,
     rng: SeededRng,
@@ -213,7 +214,8 @@ impl Simulation {
         self.handle_input((a, b), 1, SessionInput::Connected)
     }
 
-    /// Restarts a device after a disk error. Everything that it reported as saved must still be there.
+    /// Restarts a device after a disk error. Everything that it reported as saved must still be
+    /// there.
     pub(super) fn restart_after_disk_error(
         &mut self,
         device: usize,
@@ -325,7 +327,8 @@ impl Simulation {
         if has_stored { self.announce_new(device, Some(pair)) } else { Ok(()) }
     }
 
-    /// Lets a device write due operations and announce its new envelopes on all connections except `except`.
+    /// Lets a device write due operations and announce its new envelopes on all connections except
+    /// `except`.
     pub(super) fn announce_new(
         &mut self,
         device: usize,

@@ -30,7 +30,8 @@ pub struct Step {
     pub event: SimulationEvent,
 }
 
-/// Event of a simulation. Numbers select devices and questions, modulo their count. A `seed` decides the details.
+/// Event of a simulation. Numbers select devices and questions, modulo their count. A `seed`
+/// decides the details.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(missing_docs, reason = "each field is a device, a question, a level or a seed")]
 pub enum SimulationEvent {
@@ -56,11 +57,13 @@ pub enum SimulationEvent {
     OwnDevice { host: usize },
     /// Ana admits another device for a member, without the member's existing devices knowing of it.
     Reinvite { who: usize },
-    /// Approves a device that another member admitted or the recovery code restored, if there is one.
+    /// Approves a device that another member admitted or the recovery code restored, if there is
+    /// one.
     Approve { who: usize },
     /// A machine is cloned with its keys, and both go on.
     CloneMachine { who: usize },
-    /// Ana restores the workspace on a new device, from a device's records and with the recovery code.
+    /// Ana restores the workspace on a new device, from a device's records and with the recovery
+    /// code.
     Recover { from: usize },
     /// Adds a guest, if allowed.
     AddGuest { who: usize },
@@ -108,7 +111,8 @@ pub enum SimulationEvent {
     Sign { who: usize },
     /// Plans an action, if allowed.
     Plan { who: usize, seed: u64 },
-    /// Edits the summary or a finding, if allowed. Mostly a facilitator's device acts in place of `who`.
+    /// Edits the summary or a finding, if allowed. Mostly a facilitator's device acts in place of
+    /// `who`.
     EditText { who: usize, seed: u64 },
     /// Erases the notes of the closed review, if allowed.
     EraseNotes { who: usize },
@@ -156,8 +160,8 @@ enum ReviewEnd {
     NotYet,
 }
 
-/// Returns a random event. Device 0 is Ana's, who owns the workspace; for operations that few members may do, she is chosen
-/// more often.
+/// Returns a random event. Device 0 is Ana's, who owns the workspace; for operations that few
+/// members may do, she is chosen more often.
 fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> SimulationEvent {
     let who = rng.below(devices + LATER_DEVICES);
     let to = rng.below(devices + LATER_DEVICES);
@@ -223,7 +227,8 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
     }
 }
 
-/// Returns the event that `choice`, from 0 to 19, selects among those about guests and copies of devices.
+/// Returns the event that `choice`, from 0 to 19, selects among those about guests and copies of
+/// devices.
 fn random_identity_event(choice: usize, who: usize, question: usize, seed: u64) -> SimulationEvent {
     // Only facilitators record for guests. Devices that join later may be Ana's too.
     let recorder = if seed.is_multiple_of(2) { 0 } else { who };

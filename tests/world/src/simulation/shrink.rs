@@ -5,8 +5,8 @@ use super::{Scenario, run_scenario};
 /// Most scenarios that are tried.
 const MAX_TRIALS: usize = 150;
 
-/// Removes steps, many first, then fewer, as long as the scenario fails in the same way. Returns the shortest scenario
-/// and its error.
+/// Removes steps, many first, then fewer, as long as the scenario fails in the same way. Returns
+/// the shortest scenario and its error.
 pub fn shrink(scenario: &Scenario, original_error: &str) -> (Scenario, String) {
     let mut best = scenario.clone();
     let mut best_error = original_error.to_owned();

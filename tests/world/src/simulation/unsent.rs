@@ -1,5 +1,6 @@
-//! Unsent edits in the simulation: devices without a connection let their edits wait, as the node does. Each such edit
-//! is followed until it is in an envelope, which the other checks then expect on every device.
+//! Unsent edits in the simulation: devices without a connection let their edits wait, as the node
+//! does. Each such edit is followed until it is in an envelope, which the other checks then expect
+//! on every device.
 
 use std::collections::BTreeSet;
 
@@ -34,7 +35,8 @@ impl Simulation {
         }
     }
 
-    /// Seals the unsent edits of a device. Returns whether it still runs; after a disk error it was restarted.
+    /// Seals the unsent edits of a device. Returns whether it still runs; after a disk error it was
+    /// restarted.
     pub(super) fn seal_unsent(&mut self, device: usize) -> Result<bool, String> {
         let name = self.name(device);
         match self.world.device(&name).replica.seal_unsent_edits() {
@@ -67,7 +69,8 @@ impl Simulation {
         Ok(())
     }
 
-    /// Replaces each edit that no longer waits by the envelopes that may hold it. Fails if there is none.
+    /// Replaces each edit that no longer waits by the envelopes that may hold it. Fails if there is
+    /// none.
     pub(super) fn find_sealed_edits(&mut self) -> Result<(), String> {
         for edit in std::mem::take(&mut self.waiting) {
             let WaitingEdit { device, id, author, stream, earlier, .. } = &edit;

@@ -17,7 +17,8 @@ use muster_sync::{
 use super::{Device, World, identity, store_in_memory};
 
 impl World {
-    /// Adds the device `name` with the keys and records of `original`, as a cloned machine has them.
+    /// Adds the device `name` with the keys and records of `original`, as a cloned machine has
+    /// them.
     pub fn clone_machine(&mut self, original: &str, name: &str) {
         let identity = self.device(original).replica.identity().clone();
         self.add_copy(original, name, identity);
@@ -25,7 +26,8 @@ impl World {
         self.adopt_unsent(name, &unsent);
     }
 
-    /// Restores the founder on the new device `name`, from the records of `source` and with the recovery code.
+    /// Restores the founder on the new device `name`, from the records of `source` and with the
+    /// recovery code.
     ///
     /// # Panics
     /// If that fails.

@@ -26,15 +26,16 @@ pub(crate) fn check_full_name(
     Err(Failure::usage(format!("There is no {kind} “{wanted}”"), remedy))
 }
 
-/// Returns whether `wanted` is the name, the id, or both as messages print them: `2026 H2 (1f0c9a3e)`.
+/// Returns whether `wanted` is the name, the id, or both as messages print them:
+/// `2026 H2 (1f0c9a3e)`.
 fn is_full_name(wanted: &str, name: &str, short_id: &str) -> bool {
     let wanted = wanted.trim().to_lowercase();
     let is_printed = wanted.ends_with(&format!("{short_id})"));
     wanted == name.to_lowercase() || wanted.starts_with(short_id) || is_printed
 }
 
-/// Finds the review for an irreversible step: the given one, or the only one for which `is_waiting` holds, that is,
-/// which hasn't had this step yet.
+/// Finds the review for an irreversible step: the given one, or the only one for which `is_waiting`
+/// holds, that is, which hasn't had this step yet.
 pub(crate) fn review_for_step(
     workspace: &Workspace,
     wanted: Option<&str>,

@@ -17,8 +17,8 @@ pub(super) enum MatchQuality {
     Ending,
 }
 
-/// Compares `wanted` with a name: equal, equal but for case, or a prefix of it. Spaces around `wanted` are ignored,
-/// because it may come from a comma-separated list.
+/// Compares `wanted` with a name: equal, equal but for case, or a prefix of it. Spaces around
+/// `wanted` are ignored, because it may come from a comma-separated list.
 pub(super) fn match_name(name: &str, wanted: &str) -> Option<MatchQuality> {
     let wanted = wanted.trim();
     if name == wanted {
@@ -35,7 +35,8 @@ pub(super) fn match_name(name: &str, wanted: &str) -> Option<MatchQuality> {
     }
 }
 
-/// Compares `wanted` with a name that a person chose, as [`match_name`] does, or with any word of it.
+/// Compares `wanted` with a name that a person chose, as [`match_name`] does, or with any word of
+/// it.
 pub(super) fn match_any_word(name: &str, wanted: &str) -> Option<MatchQuality> {
     let full_match = match_name(name, wanted).filter(|it| *it < MatchQuality::Word);
     full_match.or_else(|| {
@@ -45,7 +46,8 @@ pub(super) fn match_any_word(name: &str, wanted: &str) -> Option<MatchQuality> {
             return None;
         }
         let is_word_char = |it: char| it.is_alphanumeric();
-        // Finds each word of the name that begins with `wanted`. It is a whole word if no letter or digit follows.
+        // Finds each word of the name that begins with `wanted`. It is a whole word if no letter or
+        // digit follows.
         let places = name.match_indices(&wanted).filter_map(|(at, _)| name.split_at_checked(at));
         let at_word_start = places.filter(|(before, _)| !before.ends_with(is_word_char));
         let after = at_word_start.filter_map(|(_, from)| from.strip_prefix(&wanted));
@@ -69,8 +71,8 @@ pub(super) fn match_ending(id: &str, wanted: &str) -> Option<MatchQuality> {
         .then_some(MatchQuality::Ending)
 }
 
-/// Compares `wanted` with a name as messages print it, such as `2026 H2 (1f0c9a3e)`: as a whole, or either
-/// part of it.
+/// Compares `wanted` with a name as messages print it, such as `2026 H2 (1f0c9a3e)`: as a whole, or
+/// either part of it.
 pub(super) fn match_printed(printed: &str, wanted: &str) -> Option<MatchQuality> {
     let wanted = wanted.trim();
     if printed == wanted {
@@ -84,8 +86,9 @@ pub(super) fn match_printed(printed: &str, wanted: &str) -> Option<MatchQuality>
     }
 }
 
-/// Returns the candidate that matches best, or an error if there is none or several. `fits` compares a candidate with
-/// `wanted`, and `name` returns the name to print. Printed names are accepted as `wanted`, too.
+/// Returns the candidate that matches best, or an error if there is none or several. `fits`
+/// compares a candidate with `wanted`, and `name` returns the name to print. Printed names are
+/// accepted as `wanted`, too.
 pub(super) fn pick_match<T>(
     kind: &str,
     wanted: &str,

@@ -17,8 +17,9 @@ use crate::{
 
 /// Change an action, or mark it as done
 ///
-/// The plan remembers the first date and cost, unless you correct them within a week. An action's owner can set its
-/// status, whatever their role. A facilitator who completes the last action of a finding fixes it, unless it needs a retest.
+/// The plan remembers the first date and cost, unless you correct them within a week. An action's
+/// owner can set its status, whatever their role. A facilitator who completes the last action of a
+/// finding fixes it, unless it needs a retest.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster action edit \"Test a full\" --status done")]
 pub(crate) struct Args {

@@ -1,4 +1,5 @@
-//! Asks the respondent's questions one by one. Each answer is saved at once, so the next run resumes after it.
+//! Asks the respondent's questions one by one. Each answer is saved at once, so the next run
+//! resumes after it.
 
 use inquire::{InquireError, Text};
 use muster_core::text::labels;
@@ -143,7 +144,8 @@ fn read_open_answer(context: &ReviewContext, question: &Node) -> Result<Choice, 
     })
 }
 
-/// Reads a level or another choice. Enter alone keeps the `current` value or skips, so it never invents an answer.
+/// Reads a level or another choice. Enter alone keeps the `current` value or skips, so it never
+/// invents an answer.
 fn choose(
     framework: &Framework,
     question: &Node,

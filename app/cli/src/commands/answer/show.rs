@@ -118,7 +118,8 @@ pub(super) fn print_saved(
     out.json(view)
 }
 
-/// Returns a note if `answer` is tested or has evidence, but lacks the dated record that the question asks for.
+/// Returns a note if `answer` is tested or has evidence, but lacks the dated record that the
+/// question asks for.
 fn missing_record(question: &Node, answer: &Answer) -> Option<String> {
     let kind = &question.evidence.as_ref()?.kind;
     let name = labels::short_name(question);

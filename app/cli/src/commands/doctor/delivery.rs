@@ -1,4 +1,5 @@
-//! Findings on the way of the user's answers: their status, sync in the background, and the computer's settings file.
+//! Findings on the way of the user's answers: their status, sync in the background, and the
+//! computer's settings file.
 
 use muster_core::text::advice;
 use muster_system::{

@@ -1,5 +1,5 @@
-//! Checks of what Muster uses on this computer: display, file dialogs, fonts, keychain and network. Muster also
-//! works without them, so none of the findings is an error.
+//! Checks of what Muster uses on this computer: display, file dialogs, fonts, keychain and network.
+//! Muster also works without them, so none of the findings is an error.
 
 use muster_system::{
     desktop, installation,

@@ -1,4 +1,5 @@
-//! Trial of the relays that workspaces use: one finding for each step of the connection, up to the one that fails.
+//! Trial of the relays that workspaces use: one finding for each step of the connection, up to the
+//! one that fails.
 
 use muster_core::text::{advice, i18n::tr, labels};
 use muster_sync::transport::net::{Proxy, RelayCheck, RelayProblem, RelayStep};

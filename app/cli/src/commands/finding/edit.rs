@@ -17,8 +17,8 @@ use crate::{
 
 /// Reword or fix a finding, or accept its risk
 ///
-/// Fixing completes its actions, and accepting drops them. A finding that came from a check needs a retest. An empty text
-/// restores Muster's wording.
+/// Fixing completes its actions, and accepting drops them. A finding that came from a check needs a
+/// retest. An empty text restores Muster's wording.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster finding edit 2 --state fixed")]
 pub(crate) struct Args {

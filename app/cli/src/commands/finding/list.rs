@@ -10,8 +10,8 @@ use crate::{
 
 /// List the findings
 ///
-/// Findings are one list across all reviews. Each review proposes one for every failed essential or check, and for
-/// its five worst gaps. Only a person fixes or accepts one.
+/// Findings are one list across all reviews. Each review proposes one for every failed essential or
+/// check, and for its five worst gaps. Only a person fixes or accepts one.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster finding list")]
 pub(crate) struct Args;

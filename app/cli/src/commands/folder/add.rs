@@ -17,8 +17,8 @@ use crate::{
 
 /// Sync through a folder that your team shares, or keep a backup in one
 ///
-/// Any folder will do: Microsoft 365, Google Drive, Dropbox or Nextcloud, a file share or a USB drive.
-/// Muster keeps its encrypted files in a subfolder. It also works with --offline.
+/// Any folder will do: Microsoft 365, Google Drive, Dropbox or Nextcloud, a file share or a USB
+/// drive. Muster keeps its encrypted files in a subfolder. It also works with --offline.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster folder add ~/OneDrive/Security\n  muster folder add /media/drive --backup"

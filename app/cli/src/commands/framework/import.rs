@@ -27,8 +27,9 @@ use crate::{
 
 /// Import a framework from another format
 ///
-/// Muster reads a list of questions (CSV, XLSX, XLS, ODS), a pack, an OSCAL catalog, a NIST CPRT export, or a library
-/// of CISO Assistant. From a completed table it takes only the questions; `muster review import` also takes the ratings.
+/// Muster reads a list of questions (CSV, XLSX, XLS, ODS), a pack, an OSCAL catalog, a NIST CPRT
+/// export, or a library of CISO Assistant. From a completed table it takes only the questions;
+/// `muster review import` also takes the ratings.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// The file to read
@@ -190,7 +191,8 @@ fn add_wording(
     id: &str,
     found: &ImportedFramework,
 ) -> Result<FrameworkWithWording, Failure> {
-    // A shipped framework is preferred to an imported one with the same id, which may have texts of an earlier import.
+    // A shipped framework is preferred to an imported one with the same id, which may have texts of
+    // an earlier import.
     let framework = shipped_framework(id).map_or_else(|| find_framework(session, id), Ok)?;
     muster_formats::attach_wording(&framework, found).map_err(|err| {
         let remedy = tr!("frameworks-worded-wrong").trim_end_matches('.');
@@ -235,7 +237,8 @@ fn print_import(found: &ImportedFramework, out: &mut CliOutput) -> Result<(), Fa
     Ok(())
 }
 
-/// Returns a remark if two frameworks with the same id and version differ in content, and suggests another version.
+/// Returns a remark if two frameworks with the same id and version differ in content, and suggests
+/// another version.
 fn same_version_note(before: &Framework, after: &Framework) -> Option<String> {
     let old_pack = before.pack();
     let new_pack = after.pack();

@@ -23,8 +23,9 @@ use crate::{
 
 /// Accept a join request
 ///
-/// Answers that came with the request count at once. A request file without answers is answered with a sync file beside it, which only their device can
-/// open. `muster resolve` lists the requests.
+/// Answers that came with the request count at once. A request file without answers is answered
+/// with a sync file beside it, which only their device can open. `muster resolve` lists the
+/// requests.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Name of the person, or their request file

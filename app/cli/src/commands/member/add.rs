@@ -29,9 +29,10 @@ use crate::{
 
 /// Add people who answer without Muster, and assign the questions
 ///
-/// A person's area decides their questions. A job title suggests it; otherwise Muster asks. You keep the questions
-/// of security, and those that no one else has. Ask these guests with `muster ask`, or interview them with
-/// `muster answer --for NAME`. For colleagues who use Muster, see `muster invite`.
+/// A person's area decides their questions. A job title suggests it; otherwise Muster asks. You
+/// keep the questions of security, and those that no one else has. Ask these guests with
+/// `muster ask`, or interview them with `muster answer --for NAME`. For colleagues who use Muster,
+/// see `muster invite`.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster member add \"Ida Berg, CFO, ida@example.com\"\n  muster member add Omar Sue --area it"

@@ -12,8 +12,8 @@ use crate::{
 
 /// Erase a person's notes, files and address on every device
 ///
-/// They are removed and shown as “Former participant”. Signatures stay valid. Without --yes, the command only says what
-/// is erased and what remains.
+/// They are removed and shown as “Former participant”. Signatures stay valid. Without --yes, the
+/// command only says what is erased and what remains.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Full name or id of the member

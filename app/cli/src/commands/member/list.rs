@@ -44,8 +44,8 @@ pub(super) fn run(session: &CliSession, out: &mut CliOutput) -> Result<(), Failu
     out.json(json!({ "members": members, "invited": invited, "marked_devices": marked }))
 }
 
-/// Prints the devices whose user is in doubt, with the verification words of those that concern the user. Returns the
-/// marked ones as JSON.
+/// Prints the devices whose user is in doubt, with the verification words of those that concern the
+/// user. Returns the marked ones as JSON.
 fn list_marked_devices(
     workspace: &Workspace,
     out: &mut CliOutput,

@@ -11,8 +11,9 @@ use crate::{
 
 /// Continue in a new organisation that you own, as a last resort
 ///
-/// Any member can do this if the only owner and the recovery code are gone. The finished reviews, the findings and the
-/// plan are copied. Notes, comments and files stay in the old organisation, which doesn't change.
+/// Any member can do this if the only owner and the recovery code are gone. The finished reviews,
+/// the findings and the plan are copied. Notes, comments and files stay in the old organisation,
+/// which doesn't change.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Name of the new organisation

@@ -77,7 +77,8 @@ fn own_dates(session: &CliSession) -> Vec<DatedItem> {
     )
 }
 
-/// Prints a row for each organisation or site, once one of them has a rating or findings. Returns the rows.
+/// Prints a row for each organisation or site, once one of them has a rating or findings. Returns
+/// the rows.
 fn print_sites(session: &CliSession, out: &mut CliOutput) -> Result<Vec<SiteSummary>, Failure> {
     let node_state = session.node_state();
     let today = local_time::today();

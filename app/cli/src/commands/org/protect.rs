@@ -12,7 +12,8 @@ use crate::{
 
 /// Protect this device's key in case the disk is stolen
 ///
-/// In your default data folder, Muster tries the keychain by itself once there is something to lose.
+/// In your default data folder, Muster tries the keychain by itself once there is something to
+/// lose.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// Kind of protection

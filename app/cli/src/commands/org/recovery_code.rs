@@ -13,8 +13,9 @@ use crate::{
 
 /// Show the recovery code, or replace one that was shown before
 ///
-/// With the code and a backup or a colleague's copy, `muster restore` brings everything back. A replaced code
-/// stops working on each device once it syncs. If an owner's device was stolen, remove that first.
+/// With the code and a backup or a colleague's copy, `muster restore` brings everything back. A
+/// replaced code stops working on each device once it syncs. If an owner's device was stolen,
+/// remove that first.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// File to write the code to, instead of the screen

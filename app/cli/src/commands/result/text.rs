@@ -33,7 +33,8 @@ const BAR: u8 = 20;
 /// Maximum number of next steps in the explanation.
 const MAX_STEPS: usize = 10;
 
-/// Prints tier, score, dimensions, open findings and fingerprint. Only irregularities make it longer than a screen.
+/// Prints tier, score, dimensions, open findings and fingerprint. Only irregularities make it
+/// longer than a screen.
 pub(super) fn print_screen(
     context: &ReviewContext,
     view: &Output<'_>,
@@ -174,7 +175,8 @@ pub(super) fn print_question(
     facts.iter().try_for_each(|(label, value)| out.line(format!("  {label}: {value}")))
 }
 
-/// Prints the reasons for the tier, the changes, the next steps, and then every rule with its numbers.
+/// Prints the reasons for the tier, the changes, the next steps, and then every rule with its
+/// numbers.
 pub(super) fn print_explanation(
     context: &ReviewContext,
     brief: &Brief,

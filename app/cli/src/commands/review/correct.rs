@@ -16,8 +16,8 @@ use crate::{
 
 /// Correct a finished review
 ///
-/// It keeps its date and its place in comparisons. Change what was wrong, then use `muster review finish`. Earlier
-/// signatures stay on record.
+/// It keeps its date and its place in comparisons. Change what was wrong, then use
+/// `muster review finish`. Earlier signatures stay on record.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Example:\n  muster review correct --reason \"The restore test left out one system\""

@@ -12,8 +12,8 @@ use crate::{
 
 /// Delete a review that was opened by mistake, or a trial
 ///
-/// Its answers are hidden on every device and no longer count. Targets and actions stay. After collecting has ended,
-/// only an owner can do this.
+/// Its answers are hidden on every device and no longer count. Targets and actions stay. After
+/// collecting has ended, only an owner can do this.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster review delete Trial")]
 pub(crate) struct Args {

@@ -23,8 +23,9 @@ use crate::{
 
 /// Import an earlier review from a workbook or CSV file made by another tool
 ///
-/// It becomes a finished review on its date, and later reviews are compared with it. Muster shows how it reads the
-/// table, and asks if it isn't sure. Actions beside the ratings go to the plan, and unknown questions become a new framework.
+/// It becomes a finished review on its date, and later reviews are compared with it. Muster shows
+/// how it reads the table, and asks if it isn't sure. Actions beside the ratings go to the plan,
+/// and unknown questions become a new framework.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster review import last-year.xlsx --date 2025-11-20")]
 pub(crate) struct Args {

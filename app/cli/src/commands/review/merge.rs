@@ -12,8 +12,9 @@ use crate::{
 
 /// Merge a review that two facilitators started separately
 ///
-/// Your answers are copied into the later of the two, and so are the guests' if you are a facilitator. Colleagues with
-/// Muster copy their own. The other review is deleted when collecting ends, or at once if it asks none of them.
+/// Your answers are copied into the later of the two, and so are the guests' if you are a
+/// facilitator. Colleagues with Muster copy their own. The other review is deleted when collecting
+/// ends, or at once if it asks none of them.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster review merge")]
 pub(crate) struct Args;

@@ -28,8 +28,8 @@ use crate::{
 
 /// Start the next review
 ///
-/// Questions, people and visibility carry over from the last review. With another edition of its framework, earlier reviews
-/// stay as they are, and targets and open actions carry over.
+/// Questions, people and visibility carry over from the last review. With another edition of its
+/// framework, earlier reviews stay as they are, and targets and open actions carry over.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster review open --due \"in 3 weeks\"\n  muster review open --site Hamburg --framework nis2"

@@ -1,6 +1,7 @@
 //! `muster serve --background`: the process that the window and the login entry start.
 //!
-//! **Invariant:** it never gives up while it is on duty. After any fault it opens the data folder again.
+//! **Invariant:** it never gives up while it is on duty. After any fault it opens the data folder
+//! again.
 
 mod notifier;
 
@@ -29,7 +30,8 @@ const LOCK_ATTEMPTS: usize = 10;
 const LOCK_PAUSE: Duration = Duration::from_millis(200);
 /// Time that an update gets to put the new program or settings file in place.
 const UPDATE_TIME: Duration = Duration::from_secs(5);
-/// Wait after the first fault. It doubles with each further one, because a locked keychain asks the user each time.
+/// Wait after the first fault. It doubles with each further one, because a locked keychain asks the
+/// user each time.
 const FIRST_PAUSE: Duration = Duration::from_secs(10);
 const LONGEST_PAUSE: Duration = Duration::from_hours(1);
 
@@ -78,8 +80,8 @@ pub(super) async fn run(
     Ok(())
 }
 
-/// Takes the lock of the one background process; `None` if another keeps it. A process that is ending, or one that only
-/// looks whether there is another, holds it for a moment.
+/// Takes the lock of the one background process; `None` if another keeps it. A process that is
+/// ending, or one that only looks whether there is another, holds it for a moment.
 async fn take_lock(background: &BackgroundSync) -> io::Result<Option<FileLock>> {
     for _ in 0..LOCK_ATTEMPTS {
         if let Some(lock) = background.lock_process()? {
@@ -129,7 +131,8 @@ impl Service<'_> {
     }
 }
 
-/// Waits until the data folder has to be opened again, or has nothing to sync. Removes the login entry in that case.
+/// Waits until the data folder has to be opened again, or has nothing to sync. Removes the login
+/// entry in that case.
 async fn wait_for_end(
     session: &CliSession,
     background: &BackgroundSync,
@@ -161,7 +164,8 @@ async fn wait_and_double(pause: &mut Duration) {
     *pause = pause.saturating_mul(2).min(LONGEST_PAUSE);
 }
 
-/// Returns whether a workspace can't be opened or written, for a reason that may pass. A passphrase is no such reason.
+/// Returns whether a workspace can't be opened or written, for a reason that may pass. A passphrase
+/// is no such reason.
 fn has_fault(node_state: &NodeState) -> bool {
     node_state.unopened.iter().any(|it| it.needs_keychain || it.locked.is_none())
         || node_state.workspaces.values().any(|it| it.sync.read_only.is_some())

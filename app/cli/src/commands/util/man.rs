@@ -1,5 +1,5 @@
-//! The manual page, generated from the help of the commands and of the window's pages. It is written in roff, the
-//! markup language that `man` reads.
+//! The manual page, generated from the help of the commands and of the window's pages. It is
+//! written in roff, the markup language that `man` reads.
 
 use clap::{Arg, Command};
 use muster_core::{
@@ -24,7 +24,8 @@ pub(super) fn run(
     out.raw(write_manual(muster, &window.shortcuts()).as_bytes())
 }
 
-/// Writes the manual page of `muster` as roff. `shortcuts` are the keys that work on every page of the window.
+/// Writes the manual page of `muster` as roff. `shortcuts` are the keys that work on every page of
+/// the window.
 fn write_manual(mut muster: Command, shortcuts: &[(String, &str)]) -> String {
     muster.build();
     let version = env!("CARGO_PKG_VERSION");

@@ -1,6 +1,6 @@
-//! `muster import` for one sheet without a code. The user's own sheet and an exported one are imported as a
-//! whole, unless the user settles their rows. These and other sheets go to the rows of `replies`. Tables of other tools
-//! are mapped.
+//! `muster import` for one sheet without a code. The user's own sheet and an exported one are
+//! imported as a whole, unless the user settles their rows. These and other sheets go to the rows
+//! of `replies`. Tables of other tools are mapped.
 
 use std::{path::Path, sync::Arc};
 
@@ -160,7 +160,8 @@ fn origin_of(sheet: &AnswerSheet) -> SheetOrigin {
     SheetOrigin { respondent: sheet.respondent.clone(), review: sheet.review.clone() }
 }
 
-/// Fails with a question if a sheet may not be the user's own, and the user hasn't said whose it is.
+/// Fails with a question if a sheet may not be the user's own, and the user hasn't said whose it
+/// is.
 fn check_origin(
     context: &ReviewContext,
     origin: &SheetOrigin,
@@ -263,8 +264,8 @@ fn ask_whose_sheet(context: &ReviewContext, doubt: SheetDoubt<'_>) -> Failure {
     }
 }
 
-/// Returns the error that ends the import of a sheet with problems. A single problem becomes its headline; several are
-/// printed as notes.
+/// Returns the error that ends the import of a sheet with problems. A single problem becomes its
+/// headline; several are printed as notes.
 ///
 /// `Err` means that printing failed.
 pub(crate) fn refuse_sheet(
@@ -287,8 +288,8 @@ pub(crate) fn refuse_sheet(
     Ok(Failure::failed(headline, "Correct the lines named above, then import again"))
 }
 
-/// Returns the attached files of all reviews that this device can read. A sheet refers to them by their
-/// description.
+/// Returns the attached files of all reviews that this device can read. A sheet refers to them by
+/// their description.
 fn attached_files(context: &ReviewContext) -> Vec<Evidence> {
     let lanes = context.workspace().reviews.values().flat_map(|it| it.lanes.values());
     let answer_states = lanes.flat_map(|it| it.answers.values().chain(it.counted.values()));
@@ -300,7 +301,8 @@ fn attached_files(context: &ReviewContext) -> Vec<Evidence> {
     files
 }
 
-/// Returns whether the respondent has answered a question in this review, also if they took the answer back.
+/// Returns whether the respondent has answered a question in this review, also if they took the
+/// answer back.
 fn was_answered(context: &ReviewContext, question: &NodeId) -> bool {
     own_answers(context).is_some_and(|it| it.contains_key(question))
 }
@@ -321,7 +323,8 @@ struct SheetChanges {
 }
 
 impl SheetChanges {
-    /// Merges a sheet with the current answers. If it is from another review or respondent, all its rows count as edited.
+    /// Merges a sheet with the current answers. If it is from another review or respondent, all its
+    /// rows count as edited.
     fn new(
         context: &ReviewContext,
         sheet: &AnswerSheet,
@@ -358,7 +361,8 @@ impl SheetChanges {
         if problems.is_empty() { Ok(all) } else { Err(problems) }
     }
 
-    /// Lists the answers that would be replaced, and those that are kept although the sheet differs.
+    /// Lists the answers that would be replaced, and those that are kept although the sheet
+    /// differs.
     fn print(&self, context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
         let framework = &context.framework;
         for change in self.changes.iter().filter(|it| was_answered(context, &it.question)) {
@@ -391,8 +395,8 @@ impl SheetChanges {
     }
 }
 
-/// Returns notes about a basis that belonged to the replaced level, and about attached files that an import removes or
-/// can't attach.
+/// Returns notes about a basis that belonged to the replaced level, and about attached files that
+/// an import removes or can't attach.
 fn import_notes(change: &AnswerChange, entry: &AnswerEntry) -> Vec<String> {
     let AnswerChange { question, before, after, .. } = change;
     let mut notes = Vec::new();

@@ -27,7 +27,8 @@ use crate::{
     shared::answer::SheetImportMode,
 };
 
-/// Returns whether `path` is imported as replies of guests: a folder, or a file that [`response::is_reply`] recognises.
+/// Returns whether `path` is imported as replies of guests: a folder, or a file that
+/// [`response::is_reply`] recognises.
 pub(crate) fn is_reply(path: &Path) -> bool {
     path.is_dir() || response::is_reply(path)
 }
@@ -37,12 +38,13 @@ pub(crate) fn is_reply(path: &Path) -> bool {
 pub(crate) struct ReplyImport {
     pub(crate) rows: RowOptions,
     pub(crate) mode: SheetImportMode,
-    /// Consent to both exceptions: answers that may be newer are replaced, and replies are recorded for the guest whom
-    /// `--for` names although they are from another person, or from several.
+    /// Consent to both exceptions: answers that may be newer are replaced, and replies are recorded
+    /// for the guest whom `--for` names although they are from another person, or from several.
     pub(crate) consent: UserConsent,
     /// Whether sheets without a code are the user's own.
     pub(crate) is_for_me: bool,
-    /// Whether last time's answers fill the questions that a form leaves out, or the replies of the guest whom `--for` names.
+    /// Whether last time's answers fill the questions that a form leaves out, or the replies of the
+    /// guest whom `--for` names.
     pub(crate) keeps_rest: bool,
 }
 
@@ -93,7 +95,8 @@ async fn record(
     let history = session.node().guest_history(workspace.id).await?;
     let compare = |it| IntakePreview::with_history(workspace, &history, it, local_time::today());
     let mut first = compare(responses);
-    // The user vouches for one person's words at a time: a folder may also hold “I'll look at it next week”.
+    // The user vouches for one person's words at a time: a folder may also hold “I'll look at it
+    // next week”.
     let is_confirmed = keeps_rest && context.guest.is_some();
     for previewed in first.responses.iter_mut().filter(|it| is_confirmed && it.rest > 0) {
         previewed.response.keep_rest();
@@ -215,8 +218,9 @@ pub(crate) async fn read_replies(
     Ok(read_files(intake_context, paths))
 }
 
-/// Checks that `responses` may be recorded for `guest` without consent. Fails if one is proven to be another person's
-/// or answers an unknown request, and if they have several senders: the user may have meant only one of them.
+/// Checks that `responses` may be recorded for `guest` without consent. Fails if one is proven to
+/// be another person's or answers an unknown request, and if they have several senders: the user
+/// may have meant only one of them.
 fn check_respondent(
     workspace: &Workspace,
     guest: &RecordedGuest,
@@ -253,7 +257,8 @@ fn check_respondent(
     ))
 }
 
-/// Returns whether two responses are proven to be from one person, or have the same address or file.
+/// Returns whether two responses are proven to be from one person, or have the same address or
+/// file.
 fn have_same_sender(one: &ReceivedResponse, other: &ReceivedResponse) -> bool {
     let is_same_origin = one.address.eq_ignore_ascii_case(&other.address)
         && (!one.address.is_empty() || one.source == other.source);
@@ -266,8 +271,8 @@ fn describe_foreign(source: &str) -> String {
     )
 }
 
-/// Returns the question to the user if a reply isn't imported because its respondent, workspace or review is unclear.
-/// The other replies are imported nevertheless.
+/// Returns the question to the user if a reply isn't imported because its respondent, workspace or
+/// review is unclear. The other replies are imported nevertheless.
 fn ask_about(workspace: &Workspace, previewed: &PreviewedResponse) -> Option<Failure> {
     let response = &previewed.response;
     let source = &response.source;
@@ -306,7 +311,8 @@ fn ask_about(workspace: &Workspace, previewed: &PreviewedResponse) -> Option<Fai
     Some(Failure::decision(headline, remedy))
 }
 
-/// Records the bounces and absence notices of an import, and names the states that only the user can confirm.
+/// Records the bounces and absence notices of an import, and names the states that only the user
+/// can confirm.
 async fn record_notices(
     session: &CliSession,
     workspace: &Workspace,

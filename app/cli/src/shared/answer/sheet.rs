@@ -66,8 +66,8 @@ pub(crate) struct SheetFile<'a> {
     pub(crate) form: SheetForm<'a>,
 }
 
-/// Returns a sheet with `answers`, in the format that the extension of the file names. For standard output it is CSV,
-/// or JSON with `--json`.
+/// Returns a sheet with `answers`, in the format that the extension of the file names. For standard
+/// output it is CSV, or JSON with `--json`.
 fn write_sheet(
     context: &ReviewContext,
     questions: &[&Node],
@@ -112,7 +112,8 @@ fn answers_json(
     Ok(json_text(json)?.into_bytes())
 }
 
-/// Returns the respondent's answers as a sheet has them, without interview notes. Those that were taken back are left out.
+/// Returns the respondent's answers as a sheet has them, without interview notes. Those that were
+/// taken back are left out.
 pub(super) fn current_answers(context: &ReviewContext) -> BTreeMap<NodeId, Answer> {
     let answer_states = own_answers(context).into_iter().flatten();
     answer_states.filter_map(|(id, it)| Some((id.clone(), for_respondent(&it.now)?))).collect()

@@ -38,10 +38,12 @@ use crate::{
 #[derive(Debug, Clone, Default, PartialEq, Eq, clap::Args)]
 #[command(next_help_heading = "Mapping a table")]
 pub(crate) struct TableArguments {
-    /// Change a line of the preview, such as F=level, Tab=2025, Done=Met, 3-5=Implemented or CFO=Ida
+    /// Change a line of the preview, such as F=level, Tab=2025, Done=Met, 3-5=Implemented or
+    /// CFO=Ida
     ///
-    /// NAME is a setting, a column's letter or heading, a word, a range of numbers, a person, or an open cell such as C7.
-    /// The beginning of a CHOICE is enough, and skip leaves it out. A choice that Muster offers in quotes needs no NAME.
+    /// NAME is a setting, a column's letter or heading, a word, a range of numbers, a person, or an
+    /// open cell such as C7. The beginning of a CHOICE is enough, and skip leaves it out. A choice
+    /// that Muster offers in quotes needs no NAME.
     #[arg(long, value_name = "NAME=CHOICE,…")]
     map: Vec<String>,
     /// Scale of the table's numbers from worst to best, such as 0-10, or 6-1 for grades
@@ -83,7 +85,8 @@ impl TableArguments {
     }
 }
 
-/// Returns the choice `wanted` of the lists called `name`. Several words may be meant, but only one setting or column.
+/// Returns the choice `wanted` of the lists called `name`. Several words may be meant, but only one
+/// setting or column.
 fn find_choices(view: &MappingView, name: &str, wanted: &str) -> Result<Vec<TableChoice>, Failure> {
     let words = view.words.iter().flat_map(|it| &it.words);
     let named: Vec<_> = words
@@ -137,7 +140,8 @@ fn is_in_range(word: &str, range: &str) -> bool {
     ends.zip(number(word)).is_some_and(|(ends, it)| ends.contains(&it))
 }
 
-/// Returns the offer with this label or level, or else the only one that begins so, or that has these words.
+/// Returns the offer with this label or level, or else the only one that begins so, or that has
+/// these words.
 fn find_offer(offers: &[Offer], wanted: &str) -> Result<TableChoice, Failure> {
     let plain = |text: &str| text.to_lowercase().replace('’', "'");
     let text = plain(wanted);
@@ -195,8 +199,8 @@ pub(crate) fn open(
         .map_err(|it| Failure::failed(it.headline, it.remedy))
 }
 
-/// Prints the table with its mapping. Fails if the file has mistakes, if the user has to choose more, or if they chose
-/// none of the command's `purposes`.
+/// Prints the table with its mapping. Fails if the file has mistakes, if the user has to choose
+/// more, or if they chose none of the command's `purposes`.
 pub(crate) fn show(
     import: &TableImport,
     purposes: &[TableUse],
@@ -246,7 +250,8 @@ pub(crate) fn end_dry_run(import: &TableImport, out: &mut CliOutput) -> Result<(
     out.json(TableRead::from(import))
 }
 
-/// Asks whether the table is read correctly, unless the options say so. `consent` covers losses, but no proposal.
+/// Asks whether the table is read correctly, unless the options say so. `consent` covers losses,
+/// but no proposal.
 pub(crate) fn confirm(
     import: &mut TableImport,
     rows: &RowOptions,

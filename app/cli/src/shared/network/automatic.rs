@@ -1,4 +1,5 @@
-//! The brief sync before and after a command that reads or sends shared state. It never fails the command.
+//! The brief sync before and after a command that reads or sends shared state. It never fails the
+//! command.
 
 use std::{fs, path::PathBuf, sync::Arc, time::Duration};
 
@@ -34,9 +35,11 @@ const DELIVERY_TIME_LIMIT: Duration = Duration::from_secs(30);
 /// Longest wait for a facilitator's confirmation.
 const CONFIRMATION_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// File in the folder of a workspace with the time in milliseconds at which a command last found nobody online.
+/// File in the folder of a workspace with the time in milliseconds at which a command last found
+/// nobody online.
 const FAILED_SEARCH_FILE: &str = "unreached";
-/// Time for which later commands rely on that. Absent colleagues are the normal case, and each search takes seconds.
+/// Time for which later commands rely on that. Absent colleagues are the normal case, and each
+/// search takes seconds.
 const FAILED_SEARCH_MEMORY: Duration = Duration::from_mins(2);
 
 /// Whether a command searches for devices although another has just found none.
@@ -58,7 +61,8 @@ fn workspace_to_sync(session: &CliSession) -> Option<Arc<SyncedWorkspace>> {
         .then_some(synced)
 }
 
-/// Returns whether every other device uses a shared folder that works, so that none is worth waiting for.
+/// Returns whether every other device uses a shared folder that works, so that none is worth
+/// waiting for.
 fn folder_reaches_all(synced: &SyncedWorkspace) -> bool {
     if let Some(status) = &synced.sync.joining {
         return status.is_in_folder;

@@ -17,7 +17,8 @@ use crate::{
     session::CliSession,
 };
 
-/// Prints all that this device still needs from its user to sync as the team does, and who still uses an old relay.
+/// Prints all that this device still needs from its user to sync as the team does, and who still
+/// uses an old relay.
 pub(crate) fn print_questions(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let Ok(synced) = session.synced_workspace() else { return Ok(()) };
     synced.sync_questions().iter().try_for_each(|it| out.note(describe_question(it)))?;
@@ -42,8 +43,9 @@ pub(crate) fn describe_left_behind(synced: &SyncedWorkspace) -> Vec<String> {
     sentences
 }
 
-/// Prints the questions that came up during this command, so that each is asked once. Only that about a new relay is
-/// repeated, because the user would otherwise be cut off without knowing the cure.
+/// Prints the questions that came up during this command, so that each is asked once. Only that
+/// about a new relay is repeated, because the user would otherwise be cut off without knowing the
+/// cure.
 pub(crate) fn print_new_questions(
     session: &CliSession,
     out: &mut CliOutput,

@@ -130,7 +130,8 @@ fn describe_lowest(outcome: &ConditionOutcome) -> String {
     }
 }
 
-/// Describes a limit for the lowest essential or important subject; `None` if the measure `id` is anything else.
+/// Describes a limit for the lowest essential or important subject; `None` if the measure `id` is
+/// anything else.
 fn describe_lowest_subject(
     now: ScoredReview<'_>,
     id: &MeasureId,
@@ -199,7 +200,8 @@ fn describe_each(now: ScoredReview<'_>, rule: &EachCondition) -> Option<(String,
     Some((tr!("why-some-dimensions", n = needed, min = min), figure))
 }
 
-/// Returns the number of met questions among those that `condition` asks for, and the number of those.
+/// Returns the number of met questions among those that `condition` asks for, and the number of
+/// those.
 fn count_met(condition: &ConditionOutcome) -> Option<(usize, usize)> {
     condition.detail.0.iter().find_map(|it| {
         let Clause::Met { n, of } = it else { return None };

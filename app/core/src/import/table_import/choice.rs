@@ -20,7 +20,8 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum TableChoice {
     Purpose(TableUse),
-    /// The framework at this position among those that were tried; `None` for the table's own questions.
+    /// The framework at this position among those that were tried; `None` for the table's own
+    /// questions.
     Framework(Option<usize>),
     /// The tabs that are read.
     Tabs(Vec<usize>),
@@ -225,7 +226,8 @@ impl TableImport {
         self.mapping.set_column(column, meaning);
     }
 
-    /// Takes targets and notes from the same period as the column `level`, if the table has columns for several.
+    /// Takes targets and notes from the same period as the column `level`, if the table has columns
+    /// for several.
     fn move_targets_and_notes(&mut self, level: usize) {
         let Some(old) = self.mapping.columns_of(&ColumnMeaning::Level(None)).next() else { return };
         for (column, meaning) in self.mapping.columns.clone() {

@@ -110,7 +110,8 @@ impl TableImport {
         self.reading.is_scale_open() || self.has_doubt(TableDoubt::Numbers)
     }
 
-    /// Returns the doubts without their choices, and one for all that the view only marks as proposed.
+    /// Returns the doubts without their choices, and one for all that the view only marks as
+    /// proposed.
     pub fn doubts(&self) -> Vec<Doubt> {
         let mut all = self.mapping_doubts();
         if self.is_framework_proposed()
@@ -184,7 +185,8 @@ impl TableImport {
             .then(|| Offer::new(tr!("tables-use-as-questions"), TableChoice::Framework(None)))
     }
 
-    /// Asks what the numbers mean. Each offer lets the best state begin at another number, and spells out the rest.
+    /// Asks what the numbers mean. Each offer lets the best state begin at another number, and
+    /// spells out the rest.
     fn numbers_doubt(&self) -> MappingDoubt {
         let mut values: Vec<&MappedValue> = self
             .reading
@@ -368,7 +370,8 @@ impl TableImport {
         (n > 0).then(|| doubt(DoubtKind::Note, tr!("reply-rest", n = n), [offer]))
     }
 
-    /// Names the people whose blank questions stay unanswered, because they didn't say that these are unchanged.
+    /// Names the people whose blank questions stay unanswered, because they didn't say that these
+    /// are unchanged.
     fn missing_ticks(&self) -> Option<MappingDoubt> {
         let people = self.changes.iter().filter(|it| it.lacks_tick);
         let names = list_few(people.map(|it| it.contact.name.clone()));
@@ -376,7 +379,8 @@ impl TableImport {
             .then(|| doubt(DoubtKind::Note, tr!("tables-doubt-no-tick", names = &names), []))
     }
 
-    /// Asks about new people with the name of a removed member. Every later export of a form still has their answers.
+    /// Asks about new people with the name of a removed member. Every later export of a form still
+    /// has their answers.
     fn removed_people_doubt(&self) -> Option<MappingDoubt> {
         self.running_review()?;
 

@@ -132,7 +132,8 @@ impl TargetPlan<'_> {
         row
     }
 
-    /// Returns `rows`, where each that reports progress under the title of a finding has the title of its only action.
+    /// Returns `rows`, where each that reports progress under the title of a finding has the title
+    /// of its only action.
     fn with_action_titles(&self, mut rows: Vec<ActionRow>) -> Vec<ActionRow> {
         let reviews =
             self.workspace.reviews.values().filter(|it| Some(it.assessment) == self.assessment);
@@ -154,7 +155,8 @@ impl TargetPlan<'_> {
         rows
     }
 
-    /// Returns the action with the id of `row`, or else with its title. The error says why the row changes nothing.
+    /// Returns the action with the id of `row`, or else with its title. The error says why the row
+    /// changes nothing.
     fn find_action(&self, row: &ActionRow, rows: &[ActionRow]) -> Result<Option<&Action>, String> {
         let Some(plan) = self.assessment.and_then(|it| self.workspace.plans.get(&it)) else {
             return Ok(None);
@@ -192,7 +194,8 @@ impl TargetPlan<'_> {
         row
     }
 
-    /// Returns the id of the first open finding about a question that `row` names, and that question.
+    /// Returns the id of the first open finding about a question that `row` names, and that
+    /// question.
     fn find_finding<'r>(
         &self,
         row: &'r ActionRow,
@@ -209,7 +212,8 @@ impl TargetPlan<'_> {
         if found.is_some() || action.is_some() || !self.gets_ratings {
             return found;
         }
-        // The finding about a failed essential appears only after the import, under the id of its question.
+        // The finding about a failed essential appears only after the import, under the id of its
+        // question.
         let question = row.subjects.first()?;
         let is_free = list.is_none_or(|it| it.get(question).is_none());
         (is_free && self.framework.node(question)?.essential).then_some((question, question))
@@ -250,7 +254,8 @@ impl TargetPlan<'_> {
     }
 }
 
-/// Returns the values that differ from those of `action`. If the row has no closing day, the action keeps its own.
+/// Returns the values that differ from those of `action`. If the row has no closing day, the action
+/// keeps its own.
 fn changed_entries(row: &ActionRow, action: Option<&Action>) -> Vec<ActionEntry> {
     let mut entries = row.entries.clone();
     if row.closed.is_none()
@@ -264,7 +269,8 @@ fn changed_entries(row: &ActionRow, action: Option<&Action>) -> Vec<ActionEntry>
     Action::changed_entries(action, entries)
 }
 
-/// Gives today's date to an undated status that closes `action`. It was open here until now, so the row counts as a tick.
+/// Gives today's date to an undated status that closes `action`. It was open here until now, so the
+/// row counts as a tick.
 fn date_ticks(entries: &mut [ActionEntry], action: &Action) {
     for entry in entries {
         if let ActionEntry::Status(ActionState::Done(day) | ActionState::Dropped(day)) = entry
@@ -281,7 +287,8 @@ fn was_linked(action: &Action, list: &FindingList<'_>) -> bool {
         || action.history.iter().any(|it| it.written.entry.field() == ActionField::Finding)
 }
 
-/// Returns `row` with its unread words at the end of its description, or else of the description of `action`.
+/// Returns `row` with its unread words at the end of its description, or else of the description of
+/// `action`.
 fn with_unread_words(row: &ActionRow, action: Option<&Action>) -> ActionRow {
     let mut row = row.clone();
     if row.unread.is_empty() {
@@ -302,8 +309,8 @@ fn with_unread_words(row: &ActionRow, action: Option<&Action>) -> ActionRow {
     row
 }
 
-/// Returns whether a row without an id has the title, framework node and origin of `action`. Other fields may have
-/// changed since, and the action may have no node yet.
+/// Returns whether a row without an id has the title, framework node and origin of `action`. Other
+/// fields may have changed since, and the action may have no node yet.
 fn is_duplicate(row: &ActionRow, action: &Action) -> bool {
     let matches_entry = |entry: &ActionEntry| match entry {
         ActionEntry::Title(title) => action.title.trim().eq_ignore_ascii_case(title.trim()),

@@ -1,5 +1,5 @@
-//! The changes that a table makes to a running review. An answer that is recorded already is none, so a longer export of
-//! the same form adds only the new rows.
+//! The changes that a table makes to a running review. An answer that is recorded already is none,
+//! so a longer export of the same form adds only the new rows.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -62,7 +62,8 @@ pub(super) struct AnswerChange {
 }
 
 impl TableImport {
-    /// Returns whether the user has to say whose answers the table has. A user without guests can only mean their own.
+    /// Returns whether the user has to say whose answers the table has. A user without guests can
+    /// only mean their own.
     pub fn needs_respondent(&self) -> bool {
         let answers = &self.reading.content.answers;
         self.running_review().is_some()
@@ -83,7 +84,8 @@ impl TableImport {
         }
     }
 
-    /// Lists the responses to a form; `None` for another table, or if a column or cell isn't understood.
+    /// Lists the responses to a form; `None` for another table, or if a column or cell isn't
+    /// understood.
     pub(super) fn form_responses(&self) -> Option<Vec<FormResponse>> {
         let reading = &self.reading;
         let is_understood = reading.inexact.is_empty()
@@ -124,7 +126,8 @@ impl TableImport {
         requests
     }
 
-    /// Returns whether the table is a form whose respondents say themselves that the rest is unchanged.
+    /// Returns whether the table is a form whose respondents say themselves that the rest is
+    /// unchanged.
     pub(super) fn has_tick(&self) -> bool {
         self.mapping.column_of(&ColumnMeaning::Unchanged).is_some()
     }
@@ -153,7 +156,8 @@ impl TableImport {
         self.changes = Arc::new(changes);
     }
 
-    /// Returns the names of those who submitted the form without an answer. They can keep last time's, as others can.
+    /// Returns the names of those who submitted the form without an answer. They can keep last
+    /// time's, as others can.
     fn respondents_without_answers(&self) -> BTreeSet<&str> {
         let reading = &self.reading;
         let people = reading.people.iter().chain(&reading.blank_responses);
@@ -242,7 +246,8 @@ impl TableImport {
         if let Some(guest) = person.member.filter(|it| Some(*it) != workspace.me) {
             let mut rest = unanswered_rest(workspace, review, guest);
             rest.retain(|id, _| !self.reading.cells.contains_key(&(name.clone(), id.clone())));
-            // Where the form has the tick, a person without it hasn't confirmed the rest, and the user can't do so for them.
+            // Where the form has the tick, a person without it hasn't confirmed the rest, and the
+            // user can't do so for them.
             if self.has_tick() && !has_ticked {
                 person.lacks_tick = !rest.is_empty();
                 return person;
@@ -277,7 +282,8 @@ impl TableImport {
         entry
     }
 
-    /// Returns the intents that record the answers of members, and that add the other people with theirs.
+    /// Returns the intents that record the answers of members, and that add the other people with
+    /// theirs.
     pub(crate) fn to_intents(&self, today: Date) -> (ImportReplies, Vec<ImportGuest>) {
         let mut known = ImportReplies::default();
         let mut new = Vec::new();
@@ -324,8 +330,8 @@ impl TableImport {
         (known, new)
     }
 
-    /// Returns the intents that give guests the questions which they answered unasked, if the user took those. So their
-    /// progress shows them.
+    /// Returns the intents that give guests the questions which they answered unasked, if the user
+    /// took those. So their progress shows them.
     pub(crate) fn to_assignments(&self) -> Vec<Assign> {
         let assign = |person: &PersonChanges| {
             let review = self.fitting_review()?;

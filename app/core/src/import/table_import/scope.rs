@@ -1,4 +1,5 @@
-//! An earlier review whose table covers too few of the framework's questions for a result. The user can leave out the others.
+//! An earlier review whose table covers too few of the framework's questions for a result. The user
+//! can leave out the others.
 
 use std::collections::BTreeSet;
 
@@ -66,8 +67,9 @@ impl TableImport {
         Some(MappingDoubt { offers, ..MappingDoubt::new(DoubtKind::Note, text) })
     }
 
-    /// Returns the table's content with its scope. Later reviews inherit the scope, unless the assessment has answers
-    /// already, which would stop counting. A rating counts even if another import left out its question.
+    /// Returns the table's content with its scope. Later reviews inherit the scope, unless the
+    /// assessment has answers already, which would stop counting. A rating counts even if another
+    /// import left out its question.
     pub(super) fn scoped_content(&self, workspace: &Workspace) -> ImportedContent {
         let mut content = self.reading.content.clone();
         let assessment = self.assessment();

@@ -162,7 +162,8 @@ impl TableImport {
         Selector { state, ..Selector::new(tr!("tables-framework"), options, Some(&current)) }
     }
 
-    /// Offers each table, all tabs with the columns of the current one together, and each tab alone.
+    /// Offers each table, all tabs with the columns of the current one together, and each tab
+    /// alone.
     fn tab_offers(&self) -> Vec<Offer> {
         let mut offers: Vec<Offer> = Vec::new();
         let layouts = [&self.mapping.layout].into_iter().chain(&self.layouts);
@@ -412,7 +413,8 @@ impl TableImport {
         if self.reading.people.len() > 1 { None } else { numbers.scores.get(question) }
     }
 
-    /// Names the score that is kept for `number`, such as “2.5 · Partial”; `None` if a whole level is kept.
+    /// Names the score that is kept for `number`, such as “2.5 · Partial”; `None` if a whole level
+    /// is kept.
     fn name_between_levels(&self, question: &NodeId, number: &Exact) -> Option<String> {
         let content = &self.reading.content;
         if self.purpose != TableUse::EarlierReview || content.answers.len() > 1 {

@@ -8,7 +8,8 @@ use crate::{
     text::{day::format_month, i18n::tr, labels::join_filled},
 };
 
-/// Says how many people answered and when, how much is rated, what was checked or judged, and what could change the tier.
+/// Says how many people answered and when, how much is rated, what was checked or judged, and what
+/// could change the tier.
 pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
     let brief = source.brief;
     let Statement::Basis { earlier, people, asked, counts, .. } = brief.basis else {

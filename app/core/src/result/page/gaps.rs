@@ -31,7 +31,8 @@ impl FurtherGaps {
     pub(super) fn new(source: &PageSource<'_>) -> Self {
         let PageSource { workspace, review, .. } = *source;
         let Some(framework) = source.framework else { return Self::default() };
-        // The list adds later checks to the latest ratings. The page of an earlier review has its own gaps.
+        // The list adds later checks to the latest ratings. The page of an earlier review has its
+        // own gaps.
         let latest = workspace.rated_review(workspace.newest_review(review));
         let shortfalls = if latest.is_some_and(|it| it.id == review.id) {
             source.plan.shortfalls.clone()
@@ -59,7 +60,8 @@ impl FurtherGaps {
         Self { all: gaps.into_iter().cloned().collect(), count: n, counted, worst }
     }
 
-    /// Returns the count, and the rest of its line with up to `most` names; `None` if there are no gaps.
+    /// Returns the count, and the rest of its line with up to `most` names; `None` if there are no
+    /// gaps.
     pub fn to_line(&self, most: usize) -> Option<[String; 2]> {
         let shown = self.worst.get(..most.min(self.worst.len())).filter(|_| self.count > 0)?;
         let count = labels::capitalize(&self.counted);

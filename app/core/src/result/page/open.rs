@@ -41,7 +41,8 @@ pub struct OpenItem {
     pub detail: String,
     /// The observation of a person, if `detail` is the consequence.
     pub evidence: String,
-    /// The finding's action that is most delayed, or else due last. For an accepted risk, the day and the reason.
+    /// The finding's action that is most delayed, or else due last. For an accepted risk, the day
+    /// and the reason.
     pub action: String,
     /// Whether `detail` is in the framework's words.
     #[serde(skip)]
@@ -64,7 +65,8 @@ pub struct OpenItem {
     pub due: String,
     /// Says by how long the action is late or overdue.
     pub delay: String,
-    /// Says for how long a finding without a plan has been open, or that it is new since the last review.
+    /// Says for how long a finding without a plan has been open, or that it is new since the last
+    /// review.
     pub age: String,
     /// Cost of all its actions that weren't dropped.
     pub cost: String,
@@ -92,7 +94,8 @@ impl OpenItem {
         if self.delay.is_empty() { &self.age } else { &self.delay }
     }
 
-    /// Returns the action with the number of the other open ones, for a place that has room for only one.
+    /// Returns the action with the number of the other open ones, for a place that has room for
+    /// only one.
     pub fn action_with_count(&self) -> String {
         match self.other_actions.len() {
             0 => self.action.clone(),
@@ -212,8 +215,8 @@ impl OpenItem {
     }
 }
 
-/// Returns whether `finding` only names a gap that the previous review had at the same level. It has moved up among the
-/// worst, and “new” would say that something went wrong since.
+/// Returns whether `finding` only names a gap that the previous review had at the same level. It
+/// has moved up among the worst, and “new” would say that something went wrong since.
 fn is_known_gap(source: &PageSource<'_>, finding: &ListedFinding) -> bool {
     let previous = source.workspace.previous_result(source.review);
     let Some((previous, framework)) =
@@ -230,7 +233,8 @@ fn is_known_gap(source: &PageSource<'_>, finding: &ListedFinding) -> bool {
         && previous.shortfalls(framework).iter().any(is_same)
 }
 
-/// Returns the open and accepted findings by severity, then the other open actions with the delayed and the costliest first.
+/// Returns the open and accepted findings by severity, then the other open actions with the delayed
+/// and the costliest first.
 pub(super) fn list_open(source: &PageSource<'_>) -> Vec<OpenItem> {
     let plan = source.plan;
     let findings = plan.findings.iter().filter(|it| it.finding.state != FindingState::Fixed);

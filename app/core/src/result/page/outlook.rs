@@ -14,7 +14,8 @@ use crate::{
     },
 };
 
-/// Writes the line. A facilitator's summary replaces all of it but the remarks that qualify the tier.
+/// Writes the line. A facilitator's summary replaces all of it but the remarks that qualify the
+/// tier.
 pub(super) fn write_outlook(source: &PageSource<'_>) -> String {
     let brief = source.brief;
     let forgotten = name_forgotten_gaps(source).unwrap_or_default();
@@ -25,15 +26,16 @@ pub(super) fn write_outlook(source: &PageSource<'_>) -> String {
     if !brief.summary.is_empty() {
         return join_filled(&[&describe_needed_score(source).unwrap_or_default(), &remarks], " ");
     }
-    // The description of the tier would be untrue of an organisation that scores higher, or that has it by the lead's
-    // word or by silence.
+    // The description of the tier would be untrue of an organisation that scores higher, or that
+    // has it by the lead's word or by silence.
     let is_typical = brief.missed_tier.is_none() && brief.reliance.is_none() && doubt.is_empty();
     let meaning = describe_tier(source, framework).filter(|_| is_typical);
     let distance = describe_distance(source, framework).filter(|_| are_steps_current(source));
     join_filled(&[&meaning.unwrap_or_default(), &distance.unwrap_or_default(), &remarks], " ")
 }
 
-/// Returns the remark on missing answers, if the tier is higher than last time and they could take that back.
+/// Returns the remark on missing answers, if the tier is higher than last time and they could take
+/// that back.
 pub(super) fn doubt_about_rise<'a>(source: &PageSource<'a>) -> Option<&'a Statement> {
     let brief = source.brief;
     let Statement::TierChange { before, trend: Trend::Neutral(_), .. } = brief.change.first()?
@@ -59,8 +61,8 @@ pub(super) fn describe_held_back(source: &PageSource<'_>) -> String {
     }
 }
 
-/// Names the critical and high gaps of the previous review that now have neither a rating nor a finding. Silence would pass
-/// for progress.
+/// Names the critical and high gaps of the previous review that now have neither a rating nor a
+/// finding. Silence would pass for progress.
 fn name_forgotten_gaps(source: &PageSource<'_>) -> Option<String> {
     let PageSource { workspace, review, .. } = *source;
     let framework = source.framework.filter(|_| source.brief.has_result())?;
@@ -93,7 +95,8 @@ fn are_steps_current(source: &PageSource<'_>) -> bool {
     !source.brief.explanation.steps.iter().any(is_outdated)
 }
 
-/// States the score that the next tier needs, if the headline has a lower one and the chart shows no tiers.
+/// States the score that the next tier needs, if the headline has a lower one and the chart shows
+/// no tiers.
 fn describe_needed_score(source: &PageSource<'_>) -> Option<String> {
     let overall = &source.brief.overall;
     let (tier, limit) = overall.next_limit()?;

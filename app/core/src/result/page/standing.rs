@@ -10,7 +10,8 @@ use crate::{
     text::{i18n::tr, labels},
 };
 
-/// The overall result. Texts are empty where the framework has none such, or too few questions are rated.
+/// The overall result. Texts are empty where the framework has none such, or too few questions are
+/// rated.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Standing {
     pub tier: String,
@@ -27,7 +28,8 @@ pub struct Standing {
 pub struct TierStep {
     pub name: String,
     pub is_reached: bool,
-    /// Whether the previous review reached it, unless the climb from there isn't the organisation's own.
+    /// Whether the previous review reached it, unless the climb from there isn't the organisation's
+    /// own.
     pub was_reached: bool,
 }
 
@@ -99,8 +101,8 @@ fn score_change(brief: &Brief) -> Option<(&str, Trend)> {
     Some((before, *trend))
 }
 
-/// Returns the framework's headline. It has a direction only if the tier has moved, comparing like with like. `month` is
-/// that of an earlier rating, which would otherwise read as today's news.
+/// Returns the framework's headline. It has a direction only if the tier has moved, comparing like
+/// with like. `month` is that of an earlier rating, which would otherwise read as today's news.
 pub(super) fn state_headline(source: &PageSource<'_>, month: Option<&str>) -> String {
     let brief = source.brief;
     let as_of = |headline: String| match month {
@@ -140,7 +142,8 @@ pub(super) fn state_headline(source: &PageSource<'_>, month: Option<&str>) -> St
     headline.to_string()
 }
 
-/// Returns whether the previous review stated `tier`. No reader has seen the tier of an imported file.
+/// Returns whether the previous review stated `tier`. No reader has seen the tier of an imported
+/// file.
 fn had_tier(source: &PageSource<'_>, tier: &str) -> bool {
     let [.., before, _] = source.brief.trend.as_slice() else { return false };
     let is_imported =

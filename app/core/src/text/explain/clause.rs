@@ -1,7 +1,7 @@
 //! Sentences about the state of conditions and figures, such as “2 of 5 are answered”.
 //!
-//! The requirement of a condition is worded in the sibling module `conditions`. A *place* is a node of the framework,
-//! such as a dimension.
+//! The requirement of a condition is worded in the sibling module `conditions`. A *place* is a node
+//! of the framework, such as a dimension.
 
 use muster_base::exact::Exact;
 use muster_scoring::{

@@ -103,8 +103,8 @@ fn describe_filter(filter: &InputFilter) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
-/// Describes a limit on unmet questions: none may be worth more than `max_points`, except for those in `excused`, and
-/// those in `always_required` have to be met.
+/// Describes a limit on unmet questions: none may be worth more than `max_points`, except for those
+/// in `excused`, and those in `always_required` have to be met.
 fn describe_unmet_limit(
     max_points: &Exact,
     excused: &[ExcusedQuestion],

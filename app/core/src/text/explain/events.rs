@@ -180,7 +180,8 @@ fn describe_exclusion(who: &str, name: &str, review: &str) -> String {
     tr!("explain-excluded-answers", who = who, name = name, review = review)
 }
 
-/// Describes the revocation of a device. `of` is the name of its owner; `None` if the author revoked their own device.
+/// Describes the revocation of a device. `of` is the name of its owner; `None` if the author
+/// revoked their own device.
 fn describe_revoked_device(who: &str, device: &str, of: Option<&str>) -> String {
     match of {
         None => tr!("explain-revoked-own", who = who, device = device),

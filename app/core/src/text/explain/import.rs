@@ -1,4 +1,5 @@
-//! Problems of an import and their remedies. The most frequent ones are translated, the others are in English only.
+//! Problems of an import and their remedies. The most frequent ones are translated, the others are
+//! in English only.
 
 use muster_base::ids::Name;
 use muster_formats::{
@@ -68,7 +69,8 @@ pub fn import_problem(it: &ImportFault) -> String {
     })
 }
 
-/// Describes the problem of a row of answers or actions. A translation says what the column has to hold.
+/// Describes the problem of a row of answers or actions. A translation says what the column has to
+/// hold.
 pub fn row_problem(it: &SheetProblem) -> String {
     if it.line == 0 {
         return it.to_string();

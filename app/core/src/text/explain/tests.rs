@@ -1,5 +1,5 @@
-//! Tests of the sentences: in English they equal the expected ones in `tests/*.txt`. In German they contain no English
-//! words.
+//! Tests of the sentences: in English they equal the expected ones in `tests/*.txt`. In German they
+//! contain no English words.
 
 mod refusals;
 

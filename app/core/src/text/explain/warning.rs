@@ -1,8 +1,8 @@
 //! Sentences that warn of problems in a workspace.
 //!
 //! - *Warnings* are listed in the snapshot of the workspace.
-//! - *Notes* are everything that a member is shown: the warnings, their own changes that no longer count, and
-//!   invitations that admitted more people than they allow.
+//! - *Notes* are everything that a member is shown: the warnings, their own changes that no longer
+//!   count, and invitations that admitted more people than they allow.
 //! - *Problems* are the findings of a verification of the whole log.
 
 /// Points out current members whose names look alike.
@@ -32,7 +32,8 @@ use crate::text::{i18n::tr, labels, removals, versions};
 /// Maximum number of questions named in one sentence.
 const MAX_LISTED: usize = 5;
 
-/// Describes everything that members should know about their workspace. The sentences have no full stops.
+/// Describes everything that members should know about their workspace. The sentences have no full
+/// stops.
 pub fn describe_notes(workspace: &Workspace) -> Vec<String> {
     let warnings = workspace.warnings.iter().map(describe_warning);
     let mut notes = describe_own_losses(workspace);
@@ -45,8 +46,8 @@ pub fn describe_notes(workspace: &Workspace) -> Vec<String> {
     notes
 }
 
-/// Names the people who were admitted although their invitation was concurrently revoked or used up. Empty unless the
-/// user is a facilitator or owner. The sentences have no full stops.
+/// Names the people who were admitted although their invitation was concurrently revoked or used
+/// up. Empty unless the user is a facilitator or owner. The sentences have no full stops.
 pub fn describe_exceeded_invitations(workspace: &Workspace) -> Vec<String> {
     if workspace.may(Invitee::DEFAULT.permission()).is_err() {
         return Vec::new();
@@ -74,7 +75,8 @@ fn describe_exceeded_invitation(workspace: &Workspace, invite: &Invite) -> Optio
     }
 }
 
-/// Describes the removal of this device from the workspace, if any, and the user's own changes that no longer count.
+/// Describes the removal of this device from the workspace, if any, and the user's own changes that
+/// no longer count.
 pub fn describe_own_losses(workspace: &Workspace) -> Vec<String> {
     let exit = workspace.device_exit.iter().map(describe_removal);
     exit.chain(workspace.expired.iter().map(describe_expired)).collect()

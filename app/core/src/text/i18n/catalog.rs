@@ -1,5 +1,5 @@
-//! The messages of one language. Those of an area are parsed when the first of them is used. Messages without arguments
-//! are formatted once and cached.
+//! The messages of one language. Those of an area are parsed when the first of them is used.
+//! Messages without arguments are formatted once and cached.
 
 use std::{
     borrow::Cow,
@@ -98,14 +98,15 @@ const AREAS: &[MessageArea] = &[
 
 /// Returns the position in [`AREAS`] of the area that `key` belongs to.
 fn area_of(key: &str) -> Option<usize> {
-    // The area is the last one whose name is sorted before the key. In `report-title`, the hyphen is sorted before the
-    // `s` of `reports`.
+    // The area is the last one whose name is sorted before the key. In `report-title`, the hyphen
+    // is sorted before the `s` of `reports`.
     AREAS.partition_point(|it| it.name < key).checked_sub(1)
 }
 
 /// The messages of one area in one language.
 struct AreaMessages {
-    /// Each key, in order, with its message once that was formatted without arguments; `None` if it needs some.
+    /// Each key, in order, with its message once that was formatted without arguments; `None` if it
+    /// needs some.
     plain: Vec<(String, OnceLock<Option<String>>)>,
     bundle: FluentBundle<FluentResource>,
 }
@@ -178,12 +179,14 @@ impl MessageCatalog {
         self.format(key, Some(args))
     }
 
-    /// Returns an English sentence that is no message. The pseudo locale changes it as it does a message.
+    /// Returns an English sentence that is no message. The pseudo locale changes it as it does a
+    /// message.
     pub(super) fn untranslated(&self, english: String) -> String {
         if self.language == Locale::Pseudo { format!("[{}]", accented(&english)) } else { english }
     }
 
-    /// Returns the message `key` with `args`; `None` if there is no such message, or an argument is missing.
+    /// Returns the message `key` with `args`; `None` if there is no such message, or an argument is
+    /// missing.
     fn format(&self, key: &str, args: Option<&FluentArgs<'_>>) -> Option<String> {
         let bundle = &self.area(area_of(key)?)?.bundle;
         let message = bundle.get_message(key)?;
@@ -201,8 +204,8 @@ fn join_lines(text: &str) -> Cow<'_, str> {
     if text.contains('\n') { Cow::Owned(text.replace('\n', " ")) } else { Cow::Borrowed(text) }
 }
 
-/// Produces the pseudo locale: adds accents and doubles vowels, so that the text becomes about as long as in other
-/// languages.
+/// Produces the pseudo locale: adds accents and doubles vowels, so that the text becomes about as
+/// long as in other languages.
 fn accented(text: &str) -> Cow<'_, str> {
     const VOWELS: [(char, char); 10] = [
         ('a', 'á'),

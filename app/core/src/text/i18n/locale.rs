@@ -35,7 +35,8 @@ fn parse_system_name(locale: &str) -> Locale {
 }
 
 impl SystemLocale {
-    /// Returns the settings of this process. On Windows and macOS, the system's language stands in for `LANG`.
+    /// Returns the settings of this process. On Windows and macOS, the system's language stands in
+    /// for `LANG`.
     pub fn current() -> Self {
         let of_system = |name: &str| (name == "LANG").then(muster_system::desktop::language)?;
         Self::new(|name| std::env::var(name).ok().or_else(|| of_system(name)))

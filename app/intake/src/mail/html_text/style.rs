@@ -1,5 +1,5 @@
-//! The markup and inline styles that hide, strike out or highlight a text. Style sheets, sizes and the colour of text
-//! aren't evaluated: the user sees every line that was read.
+//! The markup and inline styles that hide, strike out or highlight a text. Style sheets, sizes and
+//! the colour of text aren't evaluated: the user sees every line that was read.
 
 use html5gum::StartTag;
 

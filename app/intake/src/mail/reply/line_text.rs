@@ -1,10 +1,10 @@
-//! Lines of a reply in two forms: as typed, and normalised. Mail programs replace dashes, quotes and spaces while
-//! people type, and the normalised form undoes that.
+//! Lines of a reply in two forms: as typed, and normalised. Mail programs replace dashes, quotes
+//! and spaces while people type, and the normalised form undoes that.
 
 use std::borrow::Cow;
 
-/// A line, or the rest of it after its beginning was read. `normalized` has as many characters as `typed`, with plain
-/// spaces, dashes, quotes and digits.
+/// A line, or the rest of it after its beginning was read. `normalized` has as many characters as
+/// `typed`, with plain spaces, dashes, quotes and digits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct LineText<'a> {
     normalized: &'a str,
@@ -19,7 +19,8 @@ pub(super) struct OwnedLineText {
 }
 
 impl OwnedLineText {
-    /// Creates a line without invisible characters and without the addresses that mail programs add to links.
+    /// Creates a line without invisible characters and without the addresses that mail programs add
+    /// to links.
     pub(super) fn new(text: &str) -> Self {
         let visible: String = text.chars().filter(|it| !is_invisible(*it)).collect();
         let typed = without_link_addresses(&visible).trim().to_owned();
@@ -138,7 +139,8 @@ impl<'a> LineText<'a> {
         self.after(self.normalized.len() - self.normalized.trim_start_matches(characters).len())
     }
 
-    /// Returns the text after `word` if the text begins with this whole word, in upper or lower case.
+    /// Returns the text after `word` if the text begins with this whole word, in upper or lower
+    /// case.
     pub(super) fn strip_word(self, word: &str) -> Option<Self> {
         let mut rest = self.normalized.chars();
         for wanted in word.chars() {

@@ -24,8 +24,8 @@ impl FoundAnswer {
     }
 }
 
-/// Adds one answer for each question in `found` to `reply`. The sender's own answer supersedes quoted ones, and a
-/// newer quoted mail an older one.
+/// Adds one answer for each question in `found` to `reply`. The sender's own answer supersedes
+/// quoted ones, and a newer quoted mail an older one.
 pub(super) fn add_answers(
     asked: &AskedQuestions,
     found: Vec<FoundAnswer>,

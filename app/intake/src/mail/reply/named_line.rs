@@ -48,7 +48,8 @@ impl NamedLine<'_> {
         self.parts.len() == 1 && !self.has_preamble
     }
 
-    /// Returns whether any names are only mentioned: none begins the line, and none has a colon or number after it.
+    /// Returns whether any names are only mentioned: none begins the line, and none has a colon or
+    /// number after it.
     pub(super) fn is_prose(&self) -> bool {
         let is_answer = |it: &NamedPart<'_>| it.is_prompt || it.has_number();
         !self.begins_with_name && !self.parts.iter().any(is_answer)
@@ -56,8 +57,8 @@ impl NamedLine<'_> {
 }
 
 impl AskedQuestions {
-    /// Splits a line at the names of questions. `searches` is the number of words inside lines that may still be
-    /// compared with the names.
+    /// Splits a line at the names of questions. `searches` is the number of words inside lines that
+    /// may still be compared with the names.
     pub(super) fn split_at_names<'a>(
         &self,
         line: LineText<'a>,
@@ -111,7 +112,8 @@ impl AskedQuestions {
         named
     }
 
-    /// Returns the end of a range such as `P4-P8`. With numbers as names, `1 - 3` is an answer instead.
+    /// Returns the end of a range such as `P4-P8`. With numbers as names, `1 - 3` is an answer
+    /// instead.
     fn find_range_end<'a>(&self, first: NamedPart<'a>) -> Option<NamedPart<'a>> {
         let end = first
             .rest
@@ -156,7 +158,8 @@ pub(super) fn without_item_marker(line: LineText<'_>) -> LineText<'_> {
     line.after(line.normalized().len() - item.len()).without_leading(BULLETS)
 }
 
-/// Returns whether the text after a name makes it a postcode, as in `M1 4BT`, and begins no sentence.
+/// Returns whether the text after a name makes it a postcode, as in `M1 4BT`, and begins no
+/// sentence.
 fn ends_postcode(rest: &str) -> bool {
     let [b' ', b'0'..=b'9', b'A'..=b'Z', b'A'..=b'Z', after @ ..] = rest.as_bytes() else {
         return false;
@@ -164,8 +167,8 @@ fn ends_postcode(rest: &str) -> bool {
     !rest.starts_with(" 2FA") && !matches!(after, [b' ', b'a'..=b'z', ..])
 }
 
-/// Returns the text from the next word that begins with a letter and has a digit. Other names, such as `5.1`, can't be
-/// told from ordinary text inside a line.
+/// Returns the text from the next word that begins with a letter and has a digit. Other names, such
+/// as `5.1`, can't be told from ordinary text inside a line.
 fn next_possible_name(mut text: LineText<'_>) -> Option<LineText<'_>> {
     /// Number of characters of a word that are searched for a digit.
     const MAX_NAME: usize = 16;
@@ -179,8 +182,8 @@ fn next_possible_name(mut text: LineText<'_>) -> Option<LineText<'_>> {
     }
 }
 
-/// Returns the text after `name` at the beginning of a text. Phones insert a space between letters and
-/// digits: `S 1`.
+/// Returns the text after `name` at the beginning of a text. Phones insert a space between letters
+/// and digits: `S 1`.
 fn strip_name<'a>(text: LineText<'a>, name: &str) -> Option<LineText<'a>> {
     text.strip_word(name).or_else(|| {
         let letters = name.trim_end_matches(|it: char| it.is_ascii_digit());

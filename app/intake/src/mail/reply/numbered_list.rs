@@ -1,4 +1,5 @@
-//! Answers in a list that names no questions. Only their order is known, so an incomplete list stays open.
+//! Answers in a list that names no questions. Only their order is known, so an incomplete list
+//! stays open.
 
 use super::{AnswerForm, AskedQuestions, ReplyAnswer};
 use crate::response::AnswerDoubt;
@@ -11,8 +12,9 @@ pub(super) fn split_item(line: &str) -> Option<(usize, &str)> {
 }
 
 impl AskedQuestions {
-    /// Reads a list in `lines` as answers to the questions with the indices `order`. The list is numbered (`1. 3, two
-    /// vacancies`), or has nothing but levels (`3, 2, 4`). The lines of a numbered list are removed.
+    /// Reads a list in `lines` as answers to the questions with the indices `order`. The list is
+    /// numbered (`1. 3, two vacancies`), or has nothing but levels (`3, 2, 4`). The lines of a
+    /// numbered list are removed.
     pub(crate) fn take_list(&self, lines: &mut Vec<String>, order: &[usize]) -> Vec<ReplyAnswer> {
         let numbered = self.take_numbered(lines, order);
         let mut answers = numbered.or_else(|| self.read_levels(lines, order)).unwrap_or_default();

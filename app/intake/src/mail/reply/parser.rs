@@ -1,11 +1,13 @@
 //! Parser for the lines of a reply, one after the other.
 //!
-//! The *request* is the mail with the questions. Each has a *section* with its text and levels, which ends with an empty
-//! *prompt* (`S1 Budget:`). Up to version 0.4, all prompts stood together above the sections. Words belong to a question if
-//! they follow its name or title, or stand below its prompt or in its section.
+//! The *request* is the mail with the questions. Each has a *section* with its text and levels,
+//! which ends with an empty *prompt* (`S1 Budget:`). Up to version 0.4, all prompts stood together
+//! above the sections. Words belong to a question if they follow its name or title, or stand below
+//! its prompt or in its section.
 //!
-//! Only two places are certainly the sender's: their own text, and the request to which they reply. Words in any other
-//! place stay open. Text between two answers is the first one's note. The sender's other lines are returned as *remarks*.
+//! Only two places are certainly the sender's: their own text, and the request to which they reply.
+//! Words in any other place stay open. Text between two answers is the first one's note. The
+//! sender's other lines are returned as *remarks*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -106,7 +108,8 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str) -> ParsedReply {
     parser.finish()
 }
 
-/// Returns the index of the prompt that ends the last section, or else that of the section's first line.
+/// Returns the index of the prompt that ends the last section, or else that of the section's first
+/// line.
 fn find_end_of_sections(lines: &[ClassifiedLine<'_>]) -> Option<usize> {
     let start = lines.iter().rposition(|it| matches!(it.role, LineRole::Section(_)))?;
     let section = lines.get(start)?;
@@ -126,7 +129,8 @@ fn classify<'a>(asked: &AskedQuestions, lines: &'a [ReplyLine]) -> Vec<Classifie
     let request = &asked.request_words;
     let mut above = String::new();
     let mut searches = MAX_SEARCHES;
-    // Depth of the first line of the request. It is 0 in a copied text, which may have no marks of quotation.
+    // Depth of the first line of the request. It is 0 in a copied text, which may have no marks of
+    // quotation.
     let mut request_depth = None;
     let classify_line = |source: &'a ReplyLine| {
         let text = source.line.text();
@@ -155,7 +159,8 @@ fn classify<'a>(asked: &AskedQuestions, lines: &'a [ReplyLine]) -> Vec<Classifie
                 LineRole::Section(part.question)
             }
             _ if is_request => LineRole::Request,
-            // A wrapped line of the request may begin with a title, so only the sender's own lines are searched.
+            // A wrapped line of the request may begin with a title, so only the sender's own lines
+            // are searched.
             _ if is_own
                 && named.is_prose()
                 && let Some(titled) = asked.split_at_title(text) =>
@@ -308,7 +313,8 @@ impl ReplyParser<'_> {
         }
     }
 
-    /// Gives the last answer the text below it, if `line` continues the same list. A signature is followed by none.
+    /// Gives the last answer the text below it, if `line` continues the same list. A signature is
+    /// followed by none.
     fn end_note(&mut self, line: &ClassifiedLine<'_>, position: LinePosition) {
         let continues_list = match &line.role {
             LineRole::Empty | LineRole::Other => return,
@@ -336,7 +342,8 @@ impl ReplyParser<'_> {
         }
     }
 
-    /// Notes the lines of levels, which the sender may have marked, deleted or copied below a prompt.
+    /// Notes the lines of levels, which the sender may have marked, deleted or copied below a
+    /// prompt.
     fn take_request_line(&mut self, line: &ClassifiedLine<'_>, position: LinePosition) {
         let Some(place) = self.place else { return };
         if place.is_prompt() {
@@ -430,7 +437,8 @@ impl ReplyParser<'_> {
         Place { kind, ..Place::new(question, line) }
     }
 
-    /// Reads the words after the name of a question. Returns `None` for a mere mention in a quoted mail.
+    /// Reads the words after the name of a question. Returns `None` for a mere mention in a quoted
+    /// mail.
     fn read_part(
         &mut self,
         named: &NamedLine<'_>,
@@ -513,7 +521,8 @@ impl ReplyParser<'_> {
         }
     }
 
-    /// Takes a line below a prompt or in a section as words about its question. Returns whether it did.
+    /// Takes a line below a prompt or in a section as words about its question. Returns whether it
+    /// did.
     fn take_below(
         &mut self,
         place: Place,
@@ -543,7 +552,8 @@ impl ReplyParser<'_> {
         true
     }
 
-    /// Reads the levels that the sender marked. One that is only edited, or the only one left, stays open.
+    /// Reads the levels that the sender marked. One that is only edited, or the only one left,
+    /// stays open.
     fn read_marked_levels(&mut self) {
         for ((depth, question), lines) in std::mem::take(&mut self.levels) {
             let marked: Vec<&LevelLine> =

@@ -10,7 +10,8 @@ pub(super) struct ReplyLine {
     pub(super) line: OwnedLineText,
     /// Number of `>` before it.
     pub(super) marks: usize,
-    /// Depth of the mail that contains the line: 0 for the reply itself, 1 for the mail it replies to.
+    /// Depth of the mail that contains the line: 0 for the reply itself, 1 for the mail it replies
+    /// to.
     pub(super) depth: usize,
     /// Whether a mail program wrote it above a quoted mail: “On Tuesday Ana wrote:”, `From: …`.
     pub(super) is_heading: bool,
@@ -31,8 +32,8 @@ const MIN_HEADER_FIELDS: usize = 3;
 /// Splits a reply into its lines.
 pub(super) fn split_lines(text: &str) -> Vec<ReplyLine> {
     let mut lines: Vec<ReplyLine> = text.lines().map(read_marks).collect();
-    // Headings of mails that are quoted without an extra `>`, as Outlook does. Each is the index of the first line
-    // after the heading, and the heading's number of `>`.
+    // Headings of mails that are quoted without an extra `>`, as Outlook does. Each is the index of
+    // the first line after the heading, and the heading's number of `>`.
     let mut headings: Vec<(usize, usize)> = Vec::new();
     let mut at = 0;
     let mut marks_above = 0;
@@ -79,15 +80,16 @@ fn read_marks(line: &str) -> ReplyLine {
     ReplyLine { line: OwnedLineText::new(rest), marks, depth: 0, is_heading: false, is_emphasised }
 }
 
-/// Returns the end of the heading that begins at `at`: a line such as “On Tuesday Ana wrote:”, or Outlook's header with
-/// `From: …` and other fields. Returns `at` if there is none.
+/// Returns the end of the heading that begins at `at`: a line such as “On Tuesday Ana wrote:”, or
+/// Outlook's header with `From: …` and other fields. Returns `at` if there is none.
 fn heading_end(lines: &[ReplyLine], at: usize) -> usize {
     let Some(first) = lines.get(at) else { return at };
     if is_introduction(first.line.text().normalized())
         && lines.get(at + 1).is_none_or(|it| it.marks <= first.marks)
     {
         let next = lines.iter().skip(at + 1).find(|it| !it.line.text().is_empty());
-        // If the lines below have more `>`, these already give their depth, and `mark_introductions` marks this line.
+        // If the lines below have more `>`, these already give their depth, and
+        // `mark_introductions` marks this line.
         return if next.is_some_and(|it| it.marks > first.marks) { at } else { at + 1 };
     }
     if !is_field(first.line.text()) {
@@ -103,7 +105,8 @@ fn heading_end(lines: &[ReplyLine], at: usize) -> usize {
             continue;
         }
         if !is_field(text) {
-            // A long list of recipients may continue on the next line, and a field such as `Cc:` may be empty.
+            // A long list of recipients may continue on the next line, and a field such as `Cc:`
+            // may be empty.
             if text.normalized().contains('@') || field_value(text).is_some() {
                 continue;
             }
@@ -132,7 +135,8 @@ fn field_value(text: LineText<'_>) -> Option<&str> {
     has_name.then(|| value.trim_matches(['*', ' ']))
 }
 
-/// Returns whether the value of a field has a time, or a year and a word. A telephone number has neither.
+/// Returns whether the value of a field has a time, or a year and a word. A telephone number has
+/// neither.
 fn is_date(value: &str) -> bool {
     let is_time = |it: &[u8]| matches!(it, [b'0'..=b'9', b':', b'0'..=b'9']);
     value.as_bytes().windows(3).any(is_time)
@@ -143,8 +147,9 @@ fn has_year(text: &str) -> bool {
     text.split(|it: char| !it.is_ascii_digit()).any(|it| it.len() == 4 && it.starts_with("20"))
 }
 
-/// Returns whether a text reads like “On 12 March 2027 at 10:14, Ana wrote:”, in any language. It ends with a colon
-/// or a rule, and has two of year, time, address and numeric date, or “wrote” and one of them.
+/// Returns whether a text reads like “On 12 March 2027 at 10:14, Ana wrote:”, in any language. It
+/// ends with a colon or a rule, and has two of year, time, address and numeric date, or “wrote” and
+/// one of them.
 fn is_introduction(text: &str) -> bool {
     let text = text.trim_end();
     if !text.ends_with(':') && !text.ends_with("--") {

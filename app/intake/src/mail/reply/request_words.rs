@@ -8,11 +8,12 @@ use super::line_text::{OwnedLineText, words_of};
 /// Number of successive words that identify a line as part of a request.
 pub(super) const SEQUENCE_LENGTH: usize = 4;
 
-/// All texts of requests, in every language. Lines are recognised by their words, which [`words_of`] returns with a
-/// space around each.
+/// All texts of requests, in every language. Lines are recognised by their words, which
+/// [`words_of`] returns with a space around each.
 #[derive(Debug)]
 pub(super) struct RequestWords {
-    /// All sequences of [`SEQUENCE_LENGTH`] words in the texts, including those that span two texts.
+    /// All sequences of [`SEQUENCE_LENGTH`] words in the texts, including those that span two
+    /// texts.
     sequences: BTreeSet<String>,
     /// The words of each text, with a space around each word.
     texts: BTreeSet<String>,
@@ -34,8 +35,8 @@ impl RequestWords {
 
     /// Returns whether a line with `words` is part of a request.
     ///
-    /// `above` holds the words of the previous line if that line is part of the request, and is empty otherwise. It
-    /// identifies a short line as the wrapped end of a longer text.
+    /// `above` holds the words of the previous line if that line is part of the request, and is
+    /// empty otherwise. It identifies a short line as the wrapped end of a longer text.
     pub(super) fn contains_line(&self, words: &str, above: &str) -> bool {
         let count = words.split_whitespace().count();
         if count == 0 || count >= SEQUENCE_LENGTH {
@@ -52,7 +53,8 @@ impl RequestWords {
     /// Returns whether a text of a request goes on with `words` after the words `above`.
     pub(super) fn continues(&self, above: &str, words: &str) -> bool {
         let above: Vec<&str> = above.split_whitespace().collect();
-        // With fewer words, an answer “2” below “Last time: 1 = Ad hoc” would continue a list of the levels.
+        // With fewer words, an answer “2” below “Last time: 1 = Ad hoc” would continue a list of
+        // the levels.
         let start = above.len().saturating_sub(SEQUENCE_LENGTH);
         let ending = above.get(start..).unwrap_or_default().join(" ");
         !ending.is_empty() && self.joined.contains(&format!(" {ending}{words}"))

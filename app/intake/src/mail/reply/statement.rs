@@ -1,7 +1,9 @@
-//! Parser for the text after the name of a question: `3, two vacancies`, `n/a no offices`, `don’t know`.
+//! Parser for the text after the name of a question: `3, two vacancies`, `n/a no offices`,
+//! `don’t know`.
 //!
-//! A leading number is a level, and the words after it are a note. The line stays open if the number is part of a word,
-//! a date, a range or another scale, or if it may count the next word. A word inside a sentence is never a level.
+//! A leading number is a level, and the words after it are a note. The line stays open if the
+//! number is part of a word, a date, a range or another scale, or if it may count the next word. A
+//! word inside a sentence is never a level.
 
 use muster_base::language::is_listed;
 use muster_formats::answers::{means_dont_know, states_other_level};
@@ -26,7 +28,8 @@ pub(crate) enum Statement {
 }
 
 impl Statement {
-    /// Returns whether both say the same. Mail programs wrap and mark up a text differently in each format.
+    /// Returns whether both say the same. Mail programs wrap and mark up a text differently in each
+    /// format.
     pub(super) fn is_same_answer(&self, other: &Self) -> bool {
         if let (Self::Words(one), Self::Words(other))
         | (Self::NotApplicable(one), Self::NotApplicable(other)) = (self, other)
@@ -194,8 +197,9 @@ fn read_level<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Reading<'a> {
     with_note(Statement::Level(level), rest)
 }
 
-/// Returns whether the note after a level says that it lies ahead, or that the sender doesn't know: “4 - planned for Q3”,
-/// “5, no idea really”. In “3, don't know about the warehouse”, the doubt concerns only a part.
+/// Returns whether the note after a level says that it lies ahead, or that the sender doesn't know:
+/// “4 - planned for Q3”, “5, no idea really”. In “3, don't know about the warehouse”, the doubt
+/// concerns only a part.
 fn takes_level_back(rest: LineText<'_>) -> bool {
     let note = rest.without_leading(SEPARATORS).without_leading(&['(']);
     let count_words = |text: LineText<'_>| words_of(text.normalized()).split_whitespace().count();
@@ -203,8 +207,9 @@ fn takes_level_back(rest: LineText<'_>) -> bool {
         || strip_dont_know(note).is_some_and(|it| count_words(it) <= 1)
 }
 
-/// Returns whether the text after `level` offers a second one: “2 or 3”, “2, maybe 3”, “3 = Partial”,
-/// “4 (target), 2 (today)”. Other numbers in a note that is set off, as in “4, up from 3”, belong to the note.
+/// Returns whether the text after `level` offers a second one: “2 or 3”, “2, maybe 3”, “3 =
+/// Partial”, “4 (target), 2 (today)”. Other numbers in a note that is set off, as in “4, up from
+/// 3”, belong to the note.
 fn names_rival(rest: LineText<'_>, level: usize, levels: &[AskedLevel]) -> bool {
     let plain = words_of(rest.normalized());
     let words: Vec<&str> = plain.split_whitespace().collect();
@@ -234,8 +239,9 @@ fn split_share<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Option<(&'a str
     (top == highest.number && number != second.number && is_set_off(rest)).then_some((number, rest))
 }
 
-/// Returns whether the first clause of `rest` is about the number before it, and so is no reason: “1. March”,
-/// “3 (out of 10)”, “3, two to three”. Numbers that count something, as in “two or three people”, are part of a reason.
+/// Returns whether the first clause of `rest` is about the number before it, and so is no reason:
+/// “1. March”, “3 (out of 10)”, “3, two to three”. Numbers that count something, as in “two or
+/// three people”, are part of a reason.
 fn continues_number(rest: LineText<'_>) -> bool {
     let mut clauses = rest.without_leading(SEPARATORS).normalized().split([',', ';', '.', ')']);
     let clause = words_of(clauses.next().unwrap_or_default());
@@ -258,7 +264,8 @@ fn continues_number(rest: LineText<'_>) -> bool {
     is_date || is_range || names_scale
 }
 
-/// Returns whether a note has the number of `level`: in digits, but not as in “2FA”, or as in “maybe three”.
+/// Returns whether a note has the number of `level`: in digits, but not as in “2FA”, or as in
+/// “maybe three”.
 fn has_number_of(note: LineText<'_>, level: &AskedLevel) -> bool {
     let plain = words_of(note.normalized());
     let words: Vec<&str> = plain.split_whitespace().collect();
@@ -270,7 +277,8 @@ fn has_number_of(note: LineText<'_>, level: &AskedLevel) -> bool {
         || matches!(words[..], [last] | [_, last] if is_numeral(last))
 }
 
-/// Returns the level whose label begins the text, and the rest of the text. The longest label is preferred.
+/// Returns the level whose label begins the text, and the rest of the text. The longest label is
+/// preferred.
 fn strip_label<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Option<(usize, LineText<'a>)> {
     let stripped = levels.iter().enumerate().flat_map(|(index, level)| {
         let labels = level.labels.iter().filter(|it| !it.is_empty());
@@ -279,7 +287,8 @@ fn strip_label<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Option<(usize, 
     stripped.min_by_key(|(_, rest)| rest.normalized().len())
 }
 
-/// Removes label and description of the level from the comment: some guests copy the line that they choose.
+/// Removes label and description of the level from the comment: some guests copy the line that they
+/// choose.
 fn without_level_text<'a>(comment: LineText<'a>, level: Option<&AskedLevel>) -> LineText<'a> {
     let Some(level) = level else { return comment };
     let mut rest = comment;
@@ -296,7 +305,8 @@ fn numbers(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| !it.is_ascii_digit()).filter(|it| !it.is_empty())
 }
 
-/// Returns the number that begins a text, and the rest: of `3`, `2.5,` and `30%`, but not of `3/4`, `3+` or `3rd`.
+/// Returns the number that begins a text, and the rest: of `3`, `2.5,` and `30%`, but not of `3/4`,
+/// `3+` or `3rd`.
 fn split_number(text: LineText<'_>) -> Option<(&str, LineText<'_>)> {
     let is_part = |it: char| it.is_ascii_digit() || matches!(it, '.' | ',');
     let number = text.normalized().split(|it| !is_part(it)).next()?.trim_end_matches(['.', ',']);
@@ -307,7 +317,8 @@ fn split_number(text: LineText<'_>) -> Option<(&str, LineText<'_>)> {
     (ends && number.starts_with(|it: char| it.is_ascii_digit())).then_some((number, rest))
 }
 
-/// Like [`split_number`] for a number in words. It has to stand alone: “one of our sites” names no level.
+/// Like [`split_number`] for a number in words. It has to stand alone: “one of our sites” names no
+/// level.
 fn split_numeral(text: LineText<'_>) -> Option<(u8, LineText<'_>)> {
     let found = WORDS.numerals.iter().find_map(|(n, words)| Some((*n, text.strip_any(words)?)));
     found.filter(|(_, rest)| rest.without_leading(SEPARATORS).is_empty())

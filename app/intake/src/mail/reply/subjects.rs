@@ -1,4 +1,5 @@
-//! Finds questions in the sender's own words: by a title that begins a line, or by a name or title anywhere.
+//! Finds questions in the sender's own words: by a title that begins a line, or by a name or title
+//! anywhere.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,7 +34,8 @@ impl SubjectIndex {
         Self { questions: index }
     }
 
-    /// Returns the questions of the longest text with which `words` begin, and the number of its words.
+    /// Returns the questions of the longest text with which `words` begin, and the number of its
+    /// words.
     fn find<'a>(&self, words: impl Iterator<Item = &'a str>) -> Option<(&BTreeSet<usize>, usize)> {
         let mut beginning = String::from(" ");
         let mut longest = None;
@@ -77,8 +79,8 @@ impl AskedQuestions {
         })
     }
 
-    /// Returns the questions whose name or whole title is in the remarks or notes of `reply`, each with the first lines
-    /// that have it.
+    /// Returns the questions whose name or whole title is in the remarks or notes of `reply`, each
+    /// with the first lines that have it.
     pub(crate) fn find_mentions(&self, reply: &ParsedReply) -> BTreeMap<usize, String> {
         let notes = reply.answers.iter().map(ReplyAnswer::prose);
         let lines: Vec<&str> = reply.remarks.iter().map(String::as_str).chain(notes).collect();
@@ -111,7 +113,8 @@ impl AskedQuestions {
 }
 
 impl ReplyAnswer {
-    /// Returns its words without a level that was read, which could be taken for the number of another question.
+    /// Returns its words without a level that was read, which could be taken for the number of
+    /// another question.
     fn prose(&self) -> &str {
         let is_read = self.doubt.is_none() && matches!(self.statement, Some(Statement::Level(_)));
         if is_read { &self.comment } else { &self.words }

@@ -107,7 +107,8 @@ proptest! {
             for (to, from, byte) in &changes {
                 let to = to.index(bytes.len());
                 let from = from.index(bytes.len());
-                // Half of the changes copy a byte of the input, which is more often valid than a random one.
+                // Half of the changes copy a byte of the input, which is more often valid than a
+                // random one.
                 bytes[to] = if byte % 2 == 0 { bytes[from] } else { *byte };
             }
             prop_assert!(read(&bytes) <= 2);

@@ -135,7 +135,8 @@ impl QuotedRequest {
         self.0.lines().map(fill).collect::<Vec<String>>().join("\n")
     }
 
-    /// Returns the text with `mark` before each line, and with each of `answers` on a line below its prompt.
+    /// Returns the text with `mark` before each line, and with each of `answers` on a line below
+    /// its prompt.
     fn answer_below(&self, mark: &str, answers: &[(&str, &str)]) -> String {
         let mut out = String::new();
         for line in wrap_lines(&self.0, mark, 76).lines() {

@@ -1,4 +1,5 @@
-//! The table of a chapter: each subject with its level, the sentence of that level, its check and its next step.
+//! The table of a chapter: each subject with its level, the sentence of that level, its check and
+//! its next step.
 
 use std::cmp::Reverse;
 
@@ -20,7 +21,8 @@ use crate::{
     facts::{CountedValue, DimensionFacts, ReportFacts, SubjectFacts, ValueState},
 };
 
-/// Number of subjects above which a report lists only those that need a word, and counts the others.
+/// Number of subjects above which a report lists only those that need a word, and counts the
+/// others.
 const MAX_LISTED_IN_FULL: usize = 60;
 
 /// All that is known about a subject.
@@ -32,7 +34,8 @@ struct Subject<'a> {
     rating: Option<&'a SubjectFacts>,
 }
 
-/// Says how many subjects of `dimension` fall short, and how many have no rating; empty if only groups were rated.
+/// Says how many subjects of `dimension` fall short, and how many have no rating; empty if only
+/// groups were rated.
 pub(super) fn count_subjects(facts: &ReportFacts, dimension: &DimensionFacts) -> String {
     if facts.review.rates_groups {
         return String::new();
@@ -114,7 +117,8 @@ impl Subject<'_> {
         self.finding().map(|it| it.finding.severity).or(of_gap)
     }
 
-    /// Returns the check that counts, and one that was made after the review, each with whether it is that later one.
+    /// Returns the check that counts, and one that was made after the review, each with whether it
+    /// is that later one.
     fn checks(&self) -> Vec<(&BriefCheck, bool)> {
         let counted = self.brief.checks.iter().map(|it| (it, false));
         let later = self.facts.later_checks.iter().map(|it| (it, true));
@@ -154,7 +158,8 @@ impl Subject<'_> {
         vec![subject, reasons, DocumentCell::of_severity(self.severity())]
     }
 
-    /// Names the level, with its number if the score is made of such numbers. That may lie between two levels.
+    /// Names the level, with its number if the score is made of such numbers. That may lie between
+    /// two levels.
     fn name_level(&self) -> String {
         let name = describe_level(self.value);
         match self.rating.map_or("", |it| &it.rating) {
@@ -164,7 +169,8 @@ impl Subject<'_> {
         }
     }
 
-    /// Gives the earlier rating. Unless like is compared with like, the cause follows, if it is known.
+    /// Gives the earlier rating. Unless like is compared with like, the cause follows, if it is
+    /// known.
     fn describe_change(&self) -> Option<String> {
         let moved = self.brief.moved.iter().find(|it| it.question == self.value.id)?;
         let was = labels::capitalize(&tr!("board-was", value = &moved.before));

@@ -30,7 +30,8 @@ pub struct AnswerCard {
     pub guidance: String,
     /// Sentence about levels that include lower ones; may be empty.
     pub level_note: String,
-    /// The decision or check of an earlier review that still counts, and the actions that were done since.
+    /// The decision or check of an earlier review that still counts, and the actions that were done
+    /// since.
     pub since_last_time: Vec<String>,
     /// Kind of answer.
     pub kind: QuestionKind,
@@ -46,11 +47,13 @@ pub struct AnswerCard {
     pub previous: Option<(String, Answer)>,
     /// Expected evidence; may be empty.
     pub evidence: String,
-    /// Whether the question is about an activity that has to be repeated, so that its last date matters.
+    /// Whether the question is about an activity that has to be repeated, so that its last date
+    /// matters.
     pub is_recurring: bool,
     /// The completed routine that is offered as its test.
     pub routine_test: Option<RoutineTest>,
-    /// Whether two devices gave different answers at the same time. The first one counts until one is chosen.
+    /// Whether two devices gave different answers at the same time. The first one counts until one
+    /// is chosen.
     pub has_conflict: bool,
     /// Whether the answer is being saved.
     pub is_saving: bool,
@@ -70,12 +73,14 @@ pub enum QuestionKind {
 }
 
 impl QuestionKind {
-    /// Returns whether the question is answered by typing. Letters and digits then aren't shortcuts.
+    /// Returns whether the question is answered by typing. Letters and digits then aren't
+    /// shortcuts.
     pub fn takes_typed_answer(&self) -> bool {
         !matches!(self, Self::Levels(_))
     }
 
-    /// Returns whether the levels say what they mean for this question, so that it can be answered without guidance.
+    /// Returns whether the levels say what they mean for this question, so that it can be answered
+    /// without guidance.
     pub fn explains_itself(&self) -> bool {
         matches!(self, Self::Levels(levels) if levels.iter().any(|it| !it.sentence.is_empty()))
     }
@@ -114,7 +119,8 @@ pub struct AnswerLevel {
     pub label: String,
     /// Meaning of the level for this question; may be empty.
     pub sentence: String,
-    /// “last time” if the respondent chose this level in the previous review, or the tag of an earlier rating; else empty.
+    /// “last time” if the respondent chose this level in the previous review, or the tag of an
+    /// earlier rating; else empty.
     pub note: &'static str,
 }
 
@@ -142,7 +148,8 @@ impl AnswerCard {
             is_recurring: recurring.any(covers),
             id: question.clone(),
             parent_titles: join_parent_titles(context, question),
-            // The references of a standard are known outside Muster. Those of the default framework aren't.
+            // The references of a standard are known outside Muster. Those of the default framework
+            // aren't.
             reference: if context.framework.pack().id.as_str() == defaults::FRAMEWORK {
                 String::new()
             } else {
@@ -167,8 +174,8 @@ impl AnswerCard {
             chosen,
             na_why_not: denied.then_some(tr!("agree-no-na")),
             previous: previous.map(|previous| {
-                // Takes `recording` (how a guest's answer arrived) from the current answer, so that the two answers
-                // compare as equal if nothing else differs.
+                // Takes `recording` (how a guest's answer arrived) from the current answer, so that
+                // the two answers compare as equal if nothing else differs.
                 let recording = answer.and_then(|it| it.recording);
                 (
                     describe_previous_answer(context, node, &previous),

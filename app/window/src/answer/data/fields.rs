@@ -1,7 +1,7 @@
 //! Text fields of an answer, and the checks before they are saved.
 //!
-//! Another device may change the stored answer while the user types. So the input remembers the answer that it is based
-//! on, and is merged with the stored answer when it is saved.
+//! Another device may change the stored answer while the user types. So the input remembers the
+//! answer that it is based on, and is merged with the stored answer when it is saved.
 
 use muster_base::{exact::Exact, time::Date};
 use muster_core::text::{day, i18n::tr, labels, number::parse_typed_number};
@@ -22,8 +22,8 @@ pub enum SaveTrigger {
     NextFrame,
     /// A pause in typing. Holds the time of the last input, in seconds since the window was opened.
     PauseSince(f64),
-    /// Further input, or leaving the question. For fields that hold nothing worth saving yet, such as an
-    /// empty reason, and for text that was refused.
+    /// Further input, or leaving the question. For fields that hold nothing worth saving yet, such
+    /// as an empty reason, and for text that was refused.
     FurtherInput,
 }
 
@@ -93,7 +93,8 @@ impl AnswerFields {
         Self { based_on: Some(Box::new(saved.clone())), ..saved }
     }
 
-    /// Merges the typed note with the `stored` one of a question without an answer. Returns the text to save.
+    /// Merges the typed note with the `stored` one of a question without an answer. Returns the
+    /// text to save.
     pub fn settle_note(&mut self, stored: &str) -> String {
         let base = self.based_on.get_or_insert_default();
         self.note = merge(&self.note, &base.note, stored);
@@ -129,8 +130,8 @@ impl AnswerFields {
         }
     }
 
-    /// Merges the input with the `stored` answer, which another device may have changed meanwhile. Untouched fields get
-    /// the stored text. If both sides changed a text, both versions are kept.
+    /// Merges the input with the `stored` answer, which another device may have changed meanwhile.
+    /// Untouched fields get the stored text. If both sides changed a text, both versions are kept.
     fn merged_with(&self, stored: Option<&Answer>) -> Self {
         let Some(base) = &self.based_on else { return self.clone() };
         let stored = stored.map_or_else(|| Self::without_answer(&base.note), Self::from_answer);
@@ -172,8 +173,8 @@ impl AnswerFields {
         self.save_trigger = save_trigger;
     }
 
-    /// Applies the input to the answer of `card`, and checks it for the mistakes that the user can correct in a field.
-    /// Returns `None` if the input clears the answer.
+    /// Applies the input to the answer of `card`, and checks it for the mistakes that the user can
+    /// correct in a field. Returns `None` if the input clears the answer.
     pub fn checked(
         &self,
         framework: &Framework,
@@ -202,7 +203,8 @@ impl AnswerFields {
         self.build_answer(value, None, stored, today).map(Some)
     }
 
-    /// Builds an answer from `value`, a chosen `basis`, the typed note and evidence, and the rest of `stored`.
+    /// Builds an answer from `value`, a chosen `basis`, the typed note and evidence, and the rest
+    /// of `stored`.
     ///
     /// If the user typed a day, the basis is a test on that day.
     pub fn build_answer(
@@ -291,8 +293,8 @@ fn merge(typed: &str, base: &str, stored: &str) -> String {
 
 /// Returns whether a piece of evidence is an attachment rather than a typed line.
 ///
-/// An attachment is stored with data that isn't displayed, such as the key of a file, so its stored text differs from
-/// its displayed text.
+/// An attachment is stored with data that isn't displayed, such as the key of a file, so its stored
+/// text differs from its displayed text.
 pub(in crate::answer) fn is_attached(evidence: &Evidence) -> bool {
     let stored = evidence.stored_text();
     stored != evidence.to_string() || stored.contains('\n')

@@ -1,4 +1,5 @@
-//! The row of one person to add: name, job title and address, their area, and the way in which they answer.
+//! The row of one person to add: name, job title and address, their area, and the way in which they
+//! answer.
 
 use std::collections::BTreeSet;
 
@@ -163,7 +164,8 @@ impl Row {
         field::inline(&mut part(second), &label, hint, TextStyle::Small, &mut contact.address);
     }
 
-    /// Draws the way of answering, the time, and the button that removes the row. Returns whether that was pressed.
+    /// Draws the way of answering, the time, and the button that removes the row. Returns whether
+    /// that was pressed.
     fn draw_end(&mut self, ui: &mut Ui, view: &RowView<'_>) -> bool {
         let name = &self.person.contact.name;
         if view.is_known {

@@ -69,7 +69,8 @@ impl PeopleList {
         }
     }
 
-    /// Returns whether an invitation carries questions. That of an observer doesn't, nor one after collecting.
+    /// Returns whether an invitation carries questions. That of an observer doesn't, nor one after
+    /// collecting.
     fn asks_invitees(&self) -> bool {
         self.is_collecting && Invitee::NewMember(self.role).takes_dimensions()
     }
@@ -99,7 +100,8 @@ impl PeopleList {
         self.new_rows(known).map(to_person).collect()
     }
 
-    /// Returns whether any new person answers by `route`. Without people, the choice for all decides.
+    /// Returns whether any new person answers by `route`. Without people, the choice for all
+    /// decides.
     pub(super) fn uses_route(&self, known: &KnownPeople, route: Option<AnswerRoute>) -> bool {
         let mut rows = self.new_rows(known).peekable();
         if rows.peek().is_none() { self.route == route } else { rows.any(|it| it.route == route) }
@@ -113,7 +115,8 @@ impl PeopleList {
         }
     }
 
-    /// Returns the new people who get questions: those whose share is still open, and the number of the others.
+    /// Returns the new people who get questions: those whose share is still open, and the number of
+    /// the others.
     pub(super) fn find_open<'a>(
         &'a self,
         known: &'a KnownPeople,
@@ -134,7 +137,8 @@ impl PeopleList {
         }
     }
 
-    /// Draws the list. The rows scroll if they need more than `room`. Returns the position at which they end.
+    /// Draws the list. The rows scroll if they need more than `room`. Returns the position at which
+    /// they end.
     pub(super) fn ui(&mut self, ui: &mut Ui, view: ListView<'_>, room: f32) -> f32 {
         if self.rows.is_empty() {
             text::caption(ui, tr!("collect-add-list"));
@@ -198,7 +202,8 @@ impl PeopleList {
     }
 }
 
-/// Draws the user's row. Returns the share that they chose instead of the `current` one, among the areas and `further`.
+/// Draws the user's row. Returns the share that they chose instead of the `current` one, among the
+/// areas and `further`.
 pub(super) fn draw_own_share(
     ui: &mut Ui,
     choices: &AreaChoices<'_>,

@@ -31,11 +31,13 @@ pub struct AskRow {
     /// The number of their open questions or actions.
     pub workload: String,
     pub address: String,
-    /// Whether the address is shown in a field, because it was missing or the user wants to change it.
+    /// Whether the address is shown in a field, because it was missing or the user wants to change
+    /// it.
     pub has_field: bool,
     /// Whether their mail is a first request, which begins with the user's opening.
     pub is_request: bool,
-    /// Whether they get the same text as others: the link to the form, the thanks, or the new relay.
+    /// Whether they get the same text as others: the link to the form, the thanks, or the new
+    /// relay.
     pub shares_mail: bool,
     /// Whether they use Muster, so that their mail carries a sync file.
     pub has_muster: bool,
@@ -108,7 +110,8 @@ pub fn rows_to_ask(
         .collect()
 }
 
-/// Returns the people who are still to be told the result and the plan, or all of them if the user wants to write again.
+/// Returns the people who are still to be told the result and the plan, or all of them if the user
+/// wants to write again.
 pub fn rows_to_tell(
     workspace: &Workspace,
     review: &Review,

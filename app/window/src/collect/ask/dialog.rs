@@ -1,4 +1,5 @@
-//! Draws the dialog for asking: a row for each person, and a primary button that opens the next mail.
+//! Draws the dialog for asking: a row for each person, and a primary button that opens the next
+//! mail.
 
 use egui::Ui;
 use muster_core::text::{advice::Advice, i18n::tr};
@@ -94,7 +95,8 @@ impl AskDialog {
         (title, if self.rows.is_empty() { tr!("ask-nobody") } else { about }.to_owned())
     }
 
-    /// Draws the people. Those who get the form's link at a known address are folded, and all wait until it is saved.
+    /// Draws the people. Those who get the form's link at a known address are folded, and all wait
+    /// until it is saved.
     fn draw_rows(&mut self, ui: &mut Ui, problem: Option<&str>) {
         if self.needs_form_file() {
             return;
@@ -168,7 +170,8 @@ impl AskDialog {
         );
     }
 
-    /// Draws the choice of the mail program, and offers the parts of the current mail that it doesn't get by itself.
+    /// Draws the choice of the mail program, and offers the parts of the current mail that it
+    /// doesn't get by itself.
     fn draw_way(
         &mut self,
         ui: &mut Ui,

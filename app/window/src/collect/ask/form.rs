@@ -1,4 +1,5 @@
-//! The part of the dialog for the company's form: it saves the questions, says how to make the form, and takes its link.
+//! The part of the dialog for the company's form: it saves the questions, says how to make the
+//! form, and takes its link.
 
 use std::{path::PathBuf, sync::Arc};
 
@@ -25,7 +26,8 @@ use crate::{
 pub(super) struct FormFields {
     tool: FormTool,
     pub(super) link: String,
-    /// The steps that make the form from its file, once that is saved for this tool and these people.
+    /// The steps that make the form from its file, once that is saved for this tool and these
+    /// people.
     steps: Option<String>,
     choosing: Task<PathBuf, String>,
     saving: Task<Outcome<RequestsWritten>>,
@@ -40,7 +42,8 @@ impl FormFields {
 }
 
 impl AskDialog {
-    /// Returns the form, if it was saved for the chosen tool and has the questions of all who are to use it.
+    /// Returns the form, if it was saved for the chosen tool and has the questions of all who are
+    /// to use it.
     fn saved_form(&self, cx: &PageContext<'_, PageState>) -> Option<&FormOutline> {
         let tool = self.form.as_ref()?.tool;
         let shown = cx.shown()?;

@@ -87,7 +87,8 @@ pub fn choose_reply(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
     cx.page_state.ask.replies = ReadingStage::Picking(choosing);
 }
 
-/// Previews a reply that was opened with Muster. If no workspace is shown, asks the user to open one.
+/// Previews a reply that was opened with Muster. If no workspace is shown, asks the user to open
+/// one.
 pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     if cx.workspace().is_none() && cx.node_state.loading_count == 0 {
         let headline = tr!("ask-open-workspace").to_owned();

@@ -1,4 +1,5 @@
-//! Writes the mails of the dialog, hands them to the user's mail program, and notes which were opened and sent.
+//! Writes the mails of the dialog, hands them to the user's mail program, and notes which were
+//! opened and sent.
 
 use std::{sync::Arc, time::Duration};
 
@@ -30,7 +31,8 @@ use crate::{
     state::{settings::MailWay, toasts::ToastKind},
 };
 
-/// Time after which a mail program that hasn't failed counts as started. Some run until the user quits them.
+/// Time after which a mail program that hasn't failed counts as started. Some run until the user
+/// quits them.
 const START_TIME: Duration = Duration::from_secs(2);
 
 impl AskDialog {
@@ -117,7 +119,8 @@ impl AskDialog {
         }
     }
 
-    /// Takes over the written files, hands over the wanted one, and follows the mail programs that were started.
+    /// Takes over the written files, hands over the wanted one, and follows the mail programs that
+    /// were started.
     pub(super) fn advance(&mut self, ctx: &Context, cx: &mut PageContext<'_, PageState>) {
         if self.written.is_running()
             && let Some(outcome) = self.written.poll().value()

@@ -1,4 +1,5 @@
-//! Rows of Collect as far as they don't depend on a review: members and invitations with their commands.
+//! Rows of Collect as far as they don't depend on a review: members and invitations with their
+//! commands.
 
 use std::collections::BTreeMap;
 
@@ -68,8 +69,8 @@ pub(super) fn former_rows(
     )
 }
 
-/// Orders rows: the user, the people whose answers are missing, then the others. Within each group, members come as
-/// they joined, then invited people by name.
+/// Orders rows: the user, the people whose answers are missing, then the others. Within each group,
+/// members come as they joined, then invited people by name.
 pub(super) fn sort(unsorted: impl Iterator<Item = CollectRow>) -> Vec<CollectRow> {
     let mut rows: Vec<CollectRow> = unsorted.collect();
     rows.sort_by_cached_key(|it| {
@@ -117,7 +118,8 @@ pub(super) fn invitation_row(
     }
 }
 
-/// Marks the row of a person whose request to join waits. The list above the table has the decision.
+/// Marks the row of a person whose request to join waits. The list above the table has the
+/// decision.
 pub(super) fn with_request(synced: &SyncedWorkspace, mut row: CollectRow) -> CollectRow {
     if let Some(state) = waiting::describe_request(synced, row.member, row.invitation) {
         state.clone_into(&mut row.state);

@@ -133,7 +133,8 @@ fn member_row(
 ) -> CollectRow {
     let CollectContext { workspace, review, .. } = *context;
     let may_answer = workspace.may_be_assigned(member.id).is_ok();
-    // A late joiner is assigned the questions of their invitation only when their answers are accepted.
+    // A late joiner is assigned the questions of their invitation only when their answers are
+    // accepted.
     let missed = if review.late_submissions.contains(&member.id) {
         workspace.missed_assignment(review, member.id)
     } else {
@@ -259,7 +260,8 @@ fn member_menu(context: &CollectContext<'_>, member: &Member, person: &Participa
     let id = member.id;
     let is_me = workspace.me == Some(member.id);
     let mut menu = Vec::new();
-    // A guess must not be entered as the person's answer. It belongs on Discuss, where it counts as a judgement.
+    // A guess must not be entered as the person's answer. It belongs on Discuss, where it counts as
+    // a judgement.
     let is_silent = !is_me && (person.stage.is_missing() || person.stage == Stage::Declined);
     if is_silent && context.may(Permission::Reveal(review.id)) && context.is_collecting() {
         menu.push(Offer::new(tr!("collect-judge"), CollectAction::EndCollecting));

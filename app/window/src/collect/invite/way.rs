@@ -124,7 +124,8 @@ fn draw_question(
 }
 
 fn draw_direct_switch(ui: &mut Ui, state: &mut WayQuestion) {
-    // The relay that IT suggests probably needs a token, and invitations that are made without it never connect.
+    // The relay that IT suggests probably needs a token, and invitations that are made without it
+    // never connect.
     if state.options.is_none() && suggested_sync().own_relay().is_some() {
         state.options = Some(DirectOptions::new(&SyncSwitches::default()));
     }

@@ -43,7 +43,8 @@ pub struct MemberDialogTexts {
     pub warning: Option<Advice>,
     /// Further explanations, which are folded.
     pub details: Vec<String>,
-    /// Consequences of keeping a member's answers and of taking them out, if the user has that choice.
+    /// Consequences of keeping a member's answers and of taking them out, if the user has that
+    /// choice.
     pub answer_choice: Option<[String; 2]>,
     /// Label of the button that confirms.
     pub button: String,
@@ -79,7 +80,8 @@ impl MemberAction {
         }
     }
 
-    /// Returns the action that goes further than this one, if the user may take it. The dialog links to it.
+    /// Returns the action that goes further than this one, if the user may take it. The dialog
+    /// links to it.
     pub fn further_action(self, workspace: &Workspace) -> Option<Self> {
         let further = if let Self::Remove(member) = self {
             Self::Erase(member)
@@ -93,7 +95,8 @@ impl MemberAction {
         workspace.may(further.permission()).is_ok().then_some(further)
     }
 
-    /// Returns the reminder to withdraw access to the shared folder, if the action removes a colleague or a device.
+    /// Returns the reminder to withdraw access to the shared folder, if the action removes a
+    /// colleague or a device.
     pub fn folder_warning(self, synced: &SyncedWorkspace) -> Option<String> {
         let workspace = &synced.workspace;
         let removed = match (self, self.removed_author(synced)?) {
@@ -248,7 +251,8 @@ impl MemberDialogTexts {
         }
     }
 
-    /// Adds the cautions of the action's changeset. Expected consequences open the dialog, and the others share its warning.
+    /// Adds the cautions of the action's changeset. Expected consequences open the dialog, and the
+    /// others share its warning.
     pub fn add_cautions(&mut self, workspace: &Workspace, cautions: &[Caution]) {
         let mut opening = Vec::new();
         for caution in cautions {

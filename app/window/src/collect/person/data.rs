@@ -1,7 +1,8 @@
-//! Model of an unfolded row on Collect: a member's role and devices, and the changes that they have received.
+//! Model of an unfolded row on Collect: a member's role and devices, and the changes that they have
+//! received.
 //!
-//! **Invariant:** a member is shown with “has everything” only if one of their devices has reported it. An exchange
-//! without errors isn't enough.
+//! **Invariant:** a member is shown with “has everything” only if one of their devices has reported
+//! it. An exchange without errors isn't enough.
 
 use muster_base::{ids::DeviceId, time::Timestamp};
 use muster_core::{
@@ -34,7 +35,8 @@ use crate::collect::{action::Offer, member_actions::data::MemberAction};
 pub struct PersonDetails {
     /// Role and presence; for a former member, the day and author of the removal.
     pub summary: String,
-    /// Statement about the changes of this device that they have; `None` for the user, guests and former members.
+    /// Statement about the changes of this device that they have; `None` for the user, guests and
+    /// former members.
     pub received: Option<String>,
     pub devices: Vec<DeviceRow>,
     /// Unused invitations for a further device: their state, and the offer to withdraw them.

@@ -1,5 +1,5 @@
-//! Model of the current question on Discuss: its levels, the respondents' answers, the recorded agreed answers and the
-//! comments.
+//! Model of the current question on Discuss: its levels, the respondents' answers, the recorded
+//! agreed answers and the comments.
 
 use muster_base::{
     ids::{MemberId, NodeId, OptionId},
@@ -48,11 +48,13 @@ pub struct AgreeCard {
     /// Recorded agreed answers; the first one counts.
     pub recorded_agreements: Vec<RecordedAgreement>,
     pub check: Option<BriefCheck>,
-    /// The level of an earlier check or judgement that counts until an answer is agreed, although the answers don't confirm it.
+    /// The level of an earlier check or judgement that counts until an answer is agreed, although
+    /// the answers don't confirm it.
     pub standing_level: Option<OptionId>,
     /// Agreed answer of the last review.
     pub last_agreement: Option<String>,
-    /// Respondents with an answer, and the level that they chose, if any. Holds the names even while they are hidden.
+    /// Respondents with an answer, and the level that they chose, if any. Holds the names even
+    /// while they are hidden.
     pub chosen_levels: Vec<(PersonLabel, Option<OptionId>)>,
     pub comments: Vec<QuestionComment>,
 }
@@ -127,8 +129,8 @@ impl AgreeCard {
         })
     }
 
-    /// Returns the respondents who can dissent from `agreed`: those who chose another level or none. If the question
-    /// doesn't apply, only those who chose a level can dissent.
+    /// Returns the respondents who can dissent from `agreed`: those who chose another level or
+    /// none. If the question doesn't apply, only those who chose a level can dissent.
     pub fn dissenters(&self, agreed: &AgreementChoice) -> Vec<&PersonLabel> {
         let agreed_level = match agreed {
             AgreementChoice::Level(option) => Some(option),
@@ -168,7 +170,8 @@ fn level_choices(
     review: &Review,
     question: &NodeId,
 ) -> Vec<(PersonLabel, Option<OptionId>)> {
-    // `None`: the member hasn't answered. `Some(None)`: their answer isn't a level, such as “don't know”.
+    // `None`: the member hasn't answered. `Some(None)`: their answer isn't a level, such as “don't
+    // know”.
     let choice_of = |member: MemberId| {
         let stated = review.lanes.get(&member)?.counted.get(question)?;
         match &stated.now.answer.as_ref()?.value {

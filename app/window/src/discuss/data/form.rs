@@ -38,8 +38,8 @@ pub struct AgreementForm {
 }
 
 impl AgreementForm {
-    /// Returns the form before any input: empty, with the level that stands from an earlier review, or with the
-    /// reason that was given for an exclusion.
+    /// Returns the form before any input: empty, with the level that stands from an earlier review,
+    /// or with the reason that was given for an exclusion.
     pub fn proposed(card: &AgreeCard) -> Self {
         let Some(reason) = card.exclusion_reason.clone() else {
             return Self {
@@ -70,11 +70,12 @@ impl AgreementForm {
         })
     }
 
-    /// Returns the intent that records the form. The kind of decision follows from the dissent. Without a choice, it
-    /// leaves the question undecided.
+    /// Returns the intent that records the form. The kind of decision follows from the dissent.
+    /// Without a choice, it leaves the question undecided.
     pub fn intent(&self, review: &Review, card: &AgreeCard) -> Agree {
         let value = self.value();
-        // Dissent that was ticked for another level is no longer shown, so it isn't recorded either.
+        // Dissent that was ticked for another level is no longer shown, so it isn't recorded
+        // either.
         let shown = self.choice.as_ref().map(|it| card.dissenters(it)).unwrap_or_default();
         let dissent: Vec<_> = shown
             .iter()

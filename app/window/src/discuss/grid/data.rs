@@ -1,4 +1,5 @@
-//! Model of the grid: a row for each question with all answers, the current question, and the notice of a blind phase.
+//! Model of the grid: a row for each question with all answers, the current question, and the
+//! notice of a blind phase.
 
 use std::collections::BTreeMap;
 
@@ -97,7 +98,8 @@ pub struct GridRow {
 /// Answer of one person to one question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GridCell {
-    /// Position of the level and number of levels, which decide the colour; `None` if the answer isn't a level.
+    /// Position of the level and number of levels, which decide the colour; `None` if the answer
+    /// isn't a level.
     pub step: Option<(usize, usize)>,
     /// Character in the cell.
     pub symbol: String,
@@ -130,7 +132,8 @@ pub struct GridAnswer {
     pub text: String,
     /// Basis and evidence, after the route of a guest's answer.
     pub basis: String,
-    /// Attached files, with the respondent. While names are hidden, `basis` lists them instead, as their status names people.
+    /// Attached files, with the respondent. While names are hidden, `basis` lists them instead, as
+    /// their status names people.
     pub files: Vec<(MemberId, Evidence)>,
     /// Position of the level, if the answer is one.
     pub level: Option<usize>,
@@ -206,7 +209,8 @@ fn agreement(workspace: &Workspace, review: &Review, question: &Node) -> Option<
 
 /// Returns the sentence to show instead of answers before the reveal; `None` if they are visible.
 pub fn blind_phase_notice(workspace: &Workspace, review: &Review) -> Option<&'static str> {
-    // A respondent gets the notice even if no answer is sealed yet. Otherwise the page would show only their own.
+    // A respondent gets the notice even if no answer is sealed yet. Otherwise the page would show
+    // only their own.
     workspace.reading(review).is_err().then_some(tr!("compare-sealed"))
 }
 
@@ -244,7 +248,8 @@ impl GridRow {
         let cell = |who| compare_cell(source, node, who, names);
         let mut cells: Vec<GridCell> = people.iter().map(cell).collect();
         if names == NameDisplay::Hidden {
-            // A cell's column would identify its author, so the cells are sorted instead: levels first, lowest first.
+            // A cell's column would identify its author, so the cells are sorted instead: levels
+            // first, lowest first.
             cells.sort_by_cached_key(|it| (it.step.is_none(), it.step, it.symbol.clone()));
         }
         let range = match &disagreement.range {
@@ -322,7 +327,8 @@ fn compare_cell(
     GridCell { step, symbol, description }
 }
 
-/// Describes how a guest's answer came; `None` while names are hidden, because the route could identify the guest.
+/// Describes how a guest's answer came; `None` while names are hidden, because the route could
+/// identify the guest.
 fn describe_recording(
     workspace: &Workspace,
     answer: &Answer,
@@ -452,8 +458,8 @@ fn quote_on_one_line(note: &str) -> Option<String> {
     (!plain.is_empty()).then(|| tr!("labels-quoted", text = &plain))
 }
 
-/// Returns the people at each level as text: `Mara at 1; Jonas and Li at 3`. `dots` are people with the position of
-/// their level, `numbers` the numbers of the levels.
+/// Returns the people at each level as text: `Mara at 1; Jonas and Li at 3`. `dots` are people with
+/// the position of their level, `numbers` the numbers of the levels.
 fn describe_dots(dots: &[(PersonLabel, usize)], numbers: &[usize]) -> String {
     let mut parts = Vec::new();
     for (position, number) in numbers.iter().enumerate() {

@@ -21,7 +21,8 @@ use crate::{
 const VALUE: f32 = 150.0;
 /// Width of the field for a text or number.
 const FIELD: f32 = 114.0;
-/// Largest number of characters on the buttons of an unclear row together. Longer names give way to their numbers.
+/// Largest number of characters on the buttons of an unclear row together. Longer names give way to
+/// their numbers.
 const MAX_BUTTON_TEXT: usize = 22;
 
 #[derive(Debug, Clone, Copy)]

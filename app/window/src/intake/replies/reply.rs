@@ -1,4 +1,5 @@
-//! One reply: its text beside its answers, the question about its sender, and the parts that weren't read.
+//! One reply: its text beside its answers, the question about its sender, and the parts that
+//! weren't read.
 
 use egui::{CornerRadius, Frame, Shape, Stroke, Ui};
 use muster_core::{
@@ -25,7 +26,8 @@ use crate::{
     widgets::{Button, field, layout, picker, popup, text},
 };
 
-/// Largest number of lines above the answers. A longer text goes below them, so that they stay in sight.
+/// Largest number of lines above the answers. A longer text goes below them, so that they stay in
+/// sight.
 const MAX_LINES_ABOVE: usize = 4;
 /// Largest number of lines below the answers. The menu offers the whole text.
 const MAX_LINES_BELOW: usize = 100;

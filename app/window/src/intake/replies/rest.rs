@@ -1,5 +1,5 @@
-//! The question below a reply that leaves last time's answers open. Only the user can tell what the sender's words mean,
-//! so neither button is blue.
+//! The question below a reply that leaves last time's answers open. Only the user can tell what the
+//! sender's words mean, so neither button is blue.
 
 use egui::Ui;
 use muster_core::text::i18n::tr;

@@ -1,4 +1,5 @@
-//! Model of the targets on Plan: targets, gaps and next rungs, and the settings that decide which questions are asked.
+//! Model of the targets on Plan: targets, gaps and next rungs, and the settings that decide which
+//! questions are asked.
 
 use std::collections::BTreeSet;
 
@@ -65,7 +66,8 @@ pub struct TargetRow {
     pub levels: Vec<(TargetLevel, String)>,
     /// Target set for this dimension or question.
     pub target_level: Option<TargetLevel>,
-    /// Text in place of a missing `target_level`. It points to the targets above or below, if there are any.
+    /// Text in place of a missing `target_level`. It points to the targets above or below, if there
+    /// are any.
     pub placeholder: String,
 }
 

@@ -19,7 +19,8 @@ use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::output_files::Overwrite;
 
-/// Number of days after a review from which its files are updates, whose names don't replace the first ones.
+/// Number of days after a review from which its files are updates, whose names don't replace the
+/// first ones.
 const UPDATE_DAYS: i64 = 14;
 
 /// Options chosen by the user.
@@ -32,7 +33,8 @@ pub struct ReportForm {
     pub compares_sites: bool,
     /// Presentation that supplies the masters and layouts of the slides, with the name of its file.
     pub slide_template: Option<(String, Arc<SlideTemplate>)>,
-    /// Whether the logo of this device's profile is used, and its template in the absence of that one.
+    /// Whether the logo of this device's profile is used, and its template in the absence of that
+    /// one.
     pub uses_profile: bool,
     /// Language of the report; `None` for the language of the window.
     pub language: Option<Locale>,
@@ -144,7 +146,8 @@ impl PartialEq for ReportInput {
 }
 
 impl ReportInput {
-    /// Returns the use case that saves the report of `form`. It still lacks its file, and the contents of a package.
+    /// Returns the use case that saves the report of `form`. It still lacks its file, and the
+    /// contents of a package.
     pub fn into_case(self, form: &ReportForm) -> ShareReport {
         ShareReport {
             workspace: Arc::clone(&self.workspace.workspace),

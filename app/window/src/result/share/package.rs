@@ -37,7 +37,8 @@ impl PackageList {
         })
     }
 
-    /// Returns the files that are ticked, or the reason why no package can be saved. Other kinds of files have none.
+    /// Returns the files that are ticked, or the reason why no package can be saved. Other kinds of
+    /// files have none.
     pub(super) fn contents(
         &mut self,
         input: &ReportInput,

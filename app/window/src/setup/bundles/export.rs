@@ -28,7 +28,8 @@ pub(super) struct PackedPurpose {
     workspace: WorkspaceId,
     /// Sentence that says who can use the file.
     sentence: String,
-    /// Suggested name of the file. It names the sender, so that it differs from the files that they received.
+    /// Suggested name of the file. It names the sender, so that it differs from the files that they
+    /// received.
     file_name: String,
 }
 
@@ -40,7 +41,8 @@ pub(super) struct PackedFile {
     saving: Task<PathBuf, String>,
 }
 
-/// Packs the changes of the shown workspace that `recipient` lacks, or else all, and asks where to save them.
+/// Packs the changes of the shown workspace that `recipient` lacks, or else all, and asks where to
+/// save them.
 pub fn save_for(cx: &mut PageContext<'_, PageState>, recipient: Option<MemberId>) {
     let Some(workspace) = cx.state.workspace else { return };
     cx.page_state.bundles.stage = begin_reply(cx, workspace, recipient);

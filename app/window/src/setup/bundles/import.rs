@@ -106,7 +106,8 @@ fn begin_import(cx: &mut PageContext<'_, PageState>, incoming: IncomingBundle) -
     )
 }
 
-/// Returns the name of the file, the workspace that it belongs to, and the time at which it was made.
+/// Returns the name of the file, the workspace that it belongs to, and the time at which it was
+/// made.
 fn describe_cover(cx: &PageContext<'_, PageState>, incoming: &IncomingBundle) -> String {
     let cover = &incoming.bundle.cover;
     let synced = cx.node_state.workspaces.get(&cover.workspace);
@@ -169,7 +170,8 @@ pub(super) fn draw_import_progress(
     }
 }
 
-/// Goes to the workspace of an imported bundle, and a respondent to their next step. Only a problem needs a dialog.
+/// Goes to the workspace of an imported bundle, and a respondent to their next step. Only a problem
+/// needs a dialog.
 fn finish_import(cx: &mut PageContext<'_, PageState>, imported: ImportedBundle) -> BundleStage {
     let ImportedBundle { workspace, summary } = imported;
     let Some(synced) = cx.node_state.workspaces.get(&workspace) else { return BundleStage::Closed };

@@ -1,4 +1,5 @@
-//! The two switches on Sync and backup, and the banner that asks for what this device needs to follow them.
+//! The two switches on Sync and backup, and the banner that asks for what this device needs to
+//! follow them.
 
 use egui::Ui;
 use muster_core::{
@@ -40,7 +41,8 @@ use crate::{
     },
 };
 
-/// The dialog that is open. Turning a switch off is confirmed, because turning it on again may not reach the others.
+/// The dialog that is open. Turning a switch off is confirmed, because turning it on again may not
+/// reach the others.
 #[derive(Debug)]
 pub(super) enum SwitchDialog {
     Options(DirectOptions),
@@ -90,7 +92,8 @@ fn draw_direct_switch(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: 
     }
 }
 
-/// Draws the end of the move to another relay, and the link to the email for those who haven't followed.
+/// Draws the end of the move to another relay, and the link to the email for those who haven't
+/// followed.
 fn draw_relay_move(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     if let Some(sentence) = relay_move::describe_move(synced, cx.now) {
         draw_state(ui, &sentence, |ui| {
@@ -110,7 +113,8 @@ fn draw_relay_move(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &Sy
     }
 }
 
-/// Draws the link that reverses the user's answer about the relay. An owner who has agreed uses the switch instead.
+/// Draws the link that reverses the user's answer about the relay. An owner who has agreed uses the
+/// switch instead.
 fn draw_consent_link(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     let Some(operator) = synced.sync.switches.relay_operator() else { return };
     let (label, consent) = match synced.sync.switches.relay_consent {

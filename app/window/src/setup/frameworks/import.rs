@@ -1,4 +1,5 @@
-//! Imports a framework: shows what was recognised in a file, in place of the current page, and stores the result.
+//! Imports a framework: shows what was recognised in a file, in place of the current page, and
+//! stores the result.
 
 mod options;
 
@@ -91,7 +92,8 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: Pa
     begin(cx, Task::spawn(ctx.clone(), move || Some(reading::read_path(&path))));
 }
 
-/// Collects the results of background threads: a file that was read, or a framework that was stored.
+/// Collects the results of background threads: a file that was read, or a framework that was
+/// stored.
 fn update_state(cx: &mut PageContext<'_, PageState>) {
     let state = &mut cx.page_state.frameworks.import;
     match state.opening.take() {
@@ -317,7 +319,8 @@ fn parse_again(
     state.opening = Task::spawn(ui.ctx().clone(), work);
 }
 
-/// Draws a note that the following texts are only available in English, if the window has another language.
+/// Draws a note that the following texts are only available in English, if the window has another
+/// language.
 fn draw_english_note(ui: &mut Ui) {
     if i18n::current_locale() != Locale::English {
         text::caption(ui, tr!("labels-only-english"));

@@ -1,4 +1,5 @@
-//! Reads the file of an imported framework from the disk, and recognises its format. Runs on background threads.
+//! Reads the file of an imported framework from the disk, and recognises its format. Runs on
+//! background threads.
 
 use std::{
     io,
@@ -50,8 +51,8 @@ pub struct ReadingResult {
     pub item: Option<ImportedItem>,
     /// Imported framework, or all problems.
     pub framework: Result<Box<ImportedFramework>, Vec<ImportProblem>>,
-    /// [`ReadingOptions::translate_for`] with the texts of this file as a translation; or a sentence about why they
-    /// don't match.
+    /// [`ReadingOptions::translate_for`] with the texts of this file as a translation; or a
+    /// sentence about why they don't match.
     pub translation: Option<Result<Box<FrameworkWithWording>, String>>,
     /// Options that were used.
     pub options: ReadingOptions,

@@ -1,5 +1,5 @@
-//! Content of New review, without drawing: [`NewReviewForm`] holds what the user has changed, and [`NewReviewPage`] the
-//! review that results from it and the [`defaults`].
+//! Content of New review, without drawing: [`NewReviewForm`] holds what the user has changed, and
+//! [`NewReviewPage`] the review that results from it and the [`defaults`].
 
 mod assessment_choice;
 mod framework_choice;
@@ -106,7 +106,8 @@ pub struct NewReviewPage {
     pub default_title: String,
     /// Title of a new assessment unless the user enters one.
     pub default_name: String,
-    /// Title of the last review, if the new one has the same framework, questions, people and secrecy.
+    /// Title of the last review, if the new one has the same framework, questions, people and
+    /// secrecy.
     pub same_as: Option<String>,
     /// Assessment, framework, and the numbers of questions and people.
     pub summary: String,
@@ -120,7 +121,8 @@ pub struct NewReviewPage {
     pub question_sets: Vec<QuestionSelection>,
 }
 
-/// Returns the site of the last review. If that was migrated, the next review belongs to its successor.
+/// Returns the site of the last review. If that was migrated, the next review belongs to its
+/// successor.
 fn usual_site(workspace: &Workspace) -> Option<&Assessment> {
     match last_review(workspace).and_then(|it| workspace.assessments.get(&it.assessment)) {
         Some(site) => Some(workspace.latest_in_series(site)),
@@ -129,7 +131,8 @@ fn usual_site(workspace: &Workspace) -> Option<&Assessment> {
 }
 
 impl NewReviewPage {
-    /// Collects the content of the page; `None` without any framework. `available` are the shipped and imported ones.
+    /// Collects the content of the page; `None` without any framework. `available` are the shipped
+    /// and imported ones.
     pub fn new(
         workspace: &Workspace,
         available: &[Arc<Framework>],
@@ -204,7 +207,8 @@ pub fn last_review(workspace: &Workspace) -> Option<&Arc<Review>> {
     workspace.reviews.values().filter(has_framework).max_by_key(|it| (it.ordinal, it.id))
 }
 
-/// Returns the assessment that the user chose, else the one that continues `usual`, else the first of `subjects`.
+/// Returns the assessment that the user chose, else the one that continues `usual`, else the first
+/// of `subjects`.
 fn choose_subject(
     subjects: &[AssessmentChoice],
     form: &NewReviewForm,

@@ -63,7 +63,8 @@ impl SafetyForm {
     }
 }
 
-/// Returns the protections that can be chosen in a data folder of `kind`, with their names and explanations.
+/// Returns the protections that can be chosen in a data folder of `kind`, with their names and
+/// explanations.
 pub(super) fn key_options(
     kind: DataFolderKind,
 ) -> Vec<(KeyProtection, &'static str, &'static str)> {

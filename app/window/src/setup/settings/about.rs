@@ -1,4 +1,5 @@
-//! Dialog with the version, the data folder and the licences. Only packages contain those of third-party code.
+//! Dialog with the version, the data folder and the licences. Only packages contain those of
+//! third-party code.
 
 use egui::{Label, RichText, ScrollArea, TextStyle, Ui};
 use muster_core::text::i18n::tr;
@@ -14,7 +15,8 @@ use crate::{
     },
 };
 
-/// Opens the dialog. Without the file it shows Muster's own licence, and says that the others are missing.
+/// Opens the dialog. Without the file it shows Muster's own licence, and says that the others are
+/// missing.
 pub(super) fn open_dialog(cx: &mut PageContext<'_, PageState>) {
     let text = installation::read_licences().unwrap_or_else(|| {
         [tr!("settings-licences-none"), include_str!("../../../../../LICENSE-MIT")].join("\n\n")
@@ -22,7 +24,8 @@ pub(super) fn open_dialog(cx: &mut PageContext<'_, PageState>) {
     cx.page_state.settings.licences = Some(text.lines().map(str::to_owned).collect());
 }
 
-/// Draws the dialog if it is open. The text has thousands of lines, so only the visible ones are laid out.
+/// Draws the dialog if it is open. The text has thousands of lines, so only the visible ones are
+/// laid out.
 pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let Some(lines) = &cx.page_state.settings.licences else { return };
     let result = dialog::show(ui, tr!("settings-licences"), 780.0, |ui| {

@@ -1,4 +1,5 @@
-//! The setting for the proxy through which relays are reached, and the dialog that asks for its address.
+//! The setting for the proxy through which relays are reached, and the dialog that asks for its
+//! address.
 
 use egui::Ui;
 use muster_core::text::{advice, i18n::tr};

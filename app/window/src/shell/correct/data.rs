@@ -25,7 +25,8 @@ impl NameForm {
         Self { target, original: name.to_owned(), typed: name.to_owned() }
     }
 
-    /// Returns the correction, if the user changed the name. Another member's change since the dialog opened then stays.
+    /// Returns the correction, if the user changed the name. Another member's change since the
+    /// dialog opened then stays.
     pub fn rename(&self) -> Option<Rename> {
         let is_changed = self.typed.trim() != self.original;
         is_changed.then(|| Rename { of: self.target, to: self.typed.clone() })

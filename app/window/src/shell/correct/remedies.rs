@@ -1,4 +1,5 @@
-//! Carries out the remedies for a review, with the dialogs for a new version and for another framework.
+//! Carries out the remedies for a review, with the dialogs for a new version and for another
+//! framework.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -121,7 +122,8 @@ fn first_unanswered(workspace: &Workspace, review: &Review) -> Option<NodeId> {
     rated.map(|it| &it.id).find(|it| review.answer_of(me, it).is_none()).cloned()
 }
 
-/// Draws the cautions of `changeset` and the buttons. Returns the changeset once it is confirmed, or an empty one after “Cancel”.
+/// Draws the cautions of `changeset` and the buttons. Returns the changeset once it is confirmed,
+/// or an empty one after “Cancel”.
 fn confirm_changeset(
     ui: &mut Ui,
     cx: &ShellContext<'_>,

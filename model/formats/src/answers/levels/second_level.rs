@@ -1,12 +1,15 @@
-//! Answers that name two levels, such as “4 (target), 2 (today)”. Only a person can tell which one is meant.
+//! Answers that name two levels, such as “4 (target), 2 (today)”. Only a person can tell which one
+//! is meant.
 
 use muster_base::language::is_listed;
 
 use crate::table::vocabulary::WORDS;
 
-/// Returns whether `text` states a level for which `is_other` holds. It is given a number or a label in lower case.
+/// Returns whether `text` states a level for which `is_other` holds. It is given a number or a
+/// label in lower case.
 ///
-/// A number that counts something, as in “2 vacancies”, states no level. Neither does a label inside a sentence.
+/// A number that counts something, as in “2 vacancies”, states no level. Neither does a label
+/// inside a sentence.
 pub fn states_other_level(text: &str, is_other: impl Fn(&str) -> bool) -> bool {
     let text = text.to_lowercase().replace(['–', '—', '→'], ";").replace(" - ", ";");
     // A comma or full stop inside a number has no space after it.

@@ -47,8 +47,9 @@ impl Status {
         })
     }
 
-    /// Returns the lower status that the other `words` make of a word from `list`, if they do. Every word before it that
-    /// isn't known to be harmless lowers it, because there are endless ways to say “not quite”.
+    /// Returns the lower status that the other `words` make of a word from `list`, if they do.
+    /// Every word before it that isn't known to be harmless lowers it, because there are endless
+    /// ways to say “not quite”.
     fn qualified(words: &[String], list: &str) -> Option<Self> {
         let is_in = |list: &str, word: &String| list.split(' ').any(|it| it == word);
         let (before, rest) = words.split_at(words.iter().position(|it| is_in(list, it))?);
@@ -94,8 +95,8 @@ fn status_words() -> [(Status, &'static str); 6] {
     ]
 }
 
-/// Returns whether “no” belongs to the word after it. The meaning then depends on that word: “no backups” is bad, and
-/// “no incidents” is good.
+/// Returns whether “no” belongs to the word after it. The meaning then depends on that word: “no
+/// backups” is bad, and “no incidents” is good.
 fn denies_a_noun(text: &str) -> bool {
     let parts = text.split_whitespace();
     parts.clone().zip(parts.skip(1)).any(|(part, next)| {
@@ -105,8 +106,8 @@ fn denies_a_noun(text: &str) -> bool {
     })
 }
 
-/// Returns the number of the level that `text` stands for. It tries the steps of a survey, a plain yes or no, the initials
-/// of a label, and then the words for a status.
+/// Returns the number of the level that `text` stands for. It tries the steps of a survey, a plain
+/// yes or no, the initials of a label, and then the words for a status.
 pub(in crate::answers) fn by_word(scale: &Scale, text: &str) -> Option<usize> {
     let step = survey::find_step(text).filter(|_| scale.levels().count() == survey::STEP_COUNT);
     let plain = yes_or_no(text).map(|is_yes| if is_yes { Status::Met } else { Status::NotMet });

@@ -1,5 +1,5 @@
-//! Workbook of answers for editing: with the text of each question, a list of its levels to choose from, and a filter
-//! on every column.
+//! Workbook of answers for editing: with the text of each question, a list of its levels to choose
+//! from, and a filter on every column.
 //!
 //! **Invariant:** [`super::read_answers`] can read it.
 
@@ -153,13 +153,14 @@ pub(super) fn describe_levels(framework: &Framework, question: &Node) -> String 
     scale.options.iter().map(meaning).chain(note).collect::<Vec<String>>().join("\n")
 }
 
-/// Drop-down lists from which users choose the level of a question. They refer to a hidden sheet, in which each scale has
-/// a column with its levels.
+/// Drop-down lists from which users choose the level of a question. They refer to a hidden sheet,
+/// in which each scale has a column with its levels.
 pub(super) struct LevelLists<'a> {
     framework: &'a Framework,
     /// Scales of the questions, in the order of their columns.
     scales: BTreeMap<&'a ScaleId, &'a Scale>,
-    /// Extra entries at the end of the lists: “don’t know”, and “not applicable” where the scale allows it.
+    /// Extra entries at the end of the lists: “don’t know”, and “not applicable” where the scale
+    /// allows it.
     last_choices: &'a [&'a str],
 }
 

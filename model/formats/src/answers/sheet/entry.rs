@@ -21,7 +21,8 @@ pub struct AnswerEntry {
     pub basis: Option<BasisEntry>,
     /// Evidence; an empty list removes the current evidence.
     pub evidence: Option<Vec<Evidence>>,
-    /// Hash of the answer at the time of the export, from the column `exported`; empty if there was no answer.
+    /// Hash of the answer at the time of the export, from the column `exported`; empty if there was
+    /// no answer.
     pub exported: Option<String>,
 }
 
@@ -46,7 +47,8 @@ impl AnswerEntry {
         answer.is_some() && self.exported == Some(exported_state(answer.as_ref()))
     }
 
-    /// Returns whether the row was exported from the `current` answer, so that importing it overwrites nothing newer.
+    /// Returns whether the row was exported from the `current` answer, so that importing it
+    /// overwrites nothing newer.
     ///
     /// If the sheet has no column `exported`, that is only certain if there is no current answer.
     pub fn is_based_on(&self, current: Option<&Answer>) -> bool {
@@ -56,8 +58,9 @@ impl AnswerEntry {
         }
     }
 
-    /// Applies the row to the current answer, and returns the new one; `None` if there is none. If the row changes the
-    /// level, the current basis isn't kept: a test of level 2 doesn't prove level 3.
+    /// Applies the row to the current answer, and returns the new one; `None` if there is none. If
+    /// the row changes the level, the current basis isn't kept: a test of level 2 doesn't prove
+    /// level 3.
     ///
     /// # Errors
     ///
@@ -117,12 +120,13 @@ pub struct AnswerSheet {
     pub unread_columns: Vec<String>,
     /// Names of other sheets that have answers or are visible. They weren't read.
     pub unread_sheets: Vec<String>,
-    /// Comments on cells: the name of the cell, the text, and the question of its row. They aren't in the answers.
+    /// Comments on cells: the name of the cell, the text, and the question of its row. They aren't
+    /// in the answers.
     pub comments: Vec<(String, String, Option<NodeId>)>,
     /// Questions that have different rows, with the answer in each. Each also has a problem.
     pub differing: BTreeMap<NodeId, Vec<String>>,
-    /// Rows whose level isn't one of the question: the question, the text of the cell, and the row without a value.
-    /// Each also has a problem.
+    /// Rows whose level isn't one of the question: the question, the text of the cell, and the row
+    /// without a value. Each also has a problem.
     pub unclear: Vec<(NodeId, String, AnswerEntry)>,
 }
 

@@ -17,7 +17,8 @@ struct RecordedAnswer {
     evidence: Vec<String>,
 }
 
-/// Converts the answers of a record in JSON to CSV; `None` for any other file. The signature isn't checked.
+/// Converts the answers of a record in JSON to CSV; `None` for any other file. The signature isn't
+/// checked.
 pub(crate) fn record_to_csv(bytes: &[u8]) -> Option<Vec<u8>> {
     let record: Value = serde_json::from_slice(bytes).ok()?;
     let mut rows = vec![COLUMNS.into_iter().chain([RESPONDENT]).map(str::to_owned).collect()];

@@ -45,14 +45,16 @@ fn is_ignored(name: &str) -> bool {
             .is_some_and(|it| WORDS.ignored_columns.contains(&plain_header(it).as_str()))
 }
 
-/// Returns whether a row contains the name of the question column and of at least one column with content.
+/// Returns whether a row contains the name of the question column and of at least one column with
+/// content.
 pub(super) fn is_header(cells: &[String]) -> bool {
     let columns: Vec<&str> = cells.iter().filter_map(|it| find_column(it)).collect();
     columns.contains(&"question")
         && columns.iter().any(|it| *it != "question" && !ORIGIN_COLUMNS.contains(it))
 }
 
-/// Returns whether `headings` name questions and levels, and nothing that a sheet of answers doesn't have.
+/// Returns whether `headings` name questions and levels, and nothing that a sheet of answers
+/// doesn't have.
 pub(in crate::answers) fn has_own_headings(headings: &[String]) -> bool {
     let is_known = |heading: &String| {
         let plain = plain_header(heading);

@@ -1,5 +1,5 @@
-//! Questionnaire for one respondent as a workbook: instructions at the top, then one row for each question with a list
-//! of levels to choose from.
+//! Questionnaire for one respondent as a workbook: instructions at the top, then one row for each
+//! question with a list of levels to choose from.
 //!
 //! **Invariant:** [`super::read_answers`] can read it.
 
@@ -25,9 +25,11 @@ use crate::table::cell;
 pub struct QuestionnaireTexts<'a> {
     /// Name of the sheet.
     pub name: &'a str,
-    /// Lines above the table: title, instructions, and the code that identifies the request for answers.
+    /// Lines above the table: title, instructions, and the code that identifies the request for
+    /// answers.
     pub titles: Vec<String>,
-    /// Headings of the columns: id, question, levels, answer and note. [`super::read_answers`] must know them.
+    /// Headings of the columns: id, question, levels, answer and note. [`super::read_answers`] must
+    /// know them.
     pub headings: [&'a str; 5],
     /// Texts for “don’t know” and “not applicable”, listed below the levels.
     pub other_choices: [&'a str; 2],
@@ -121,7 +123,8 @@ fn filled_cells(
     Some([answer, String::new()])
 }
 
-/// Estimates the height of a text that is wrapped in a column of `width` characters. Only Excel fits rows by itself.
+/// Estimates the height of a text that is wrapped in a column of `width` characters. Only Excel
+/// fits rows by itself.
 fn row_height(text: &str, width: u16) -> f64 {
     let width = usize::from(width);
     let mut lines = 0.0;
@@ -143,7 +146,8 @@ fn row_height(text: &str, width: u16) -> f64 {
     ((lines + 0.5) * LINE_HEIGHT).min(MAX_HEIGHT)
 }
 
-/// Returns the levels of a question or the number that it takes, and any guidance that a guest needs.
+/// Returns the levels of a question or the number that it takes, and any guidance that a guest
+/// needs.
 fn explain_question(
     framework: &Framework,
     question: &Node,

@@ -111,11 +111,13 @@ impl SheetRow<'_> {
         shorten(self.cell("question").trim())
     }
 
-    /// Reads the one of the columns `level`, `na`, `dont_know` and `text` that is filled. `level` is the first of them.
+    /// Reads the one of the columns `level`, `na`, `dont_know` and `text` that is filled. `level`
+    /// is the first of them.
     fn read_value(&self, level: &mut AnswerCell) -> Result<Option<AnswerValue>, SheetProblem> {
         let scale = self.framework.scale_of(self.question);
         let option = scale.and_then(|it| find_option(it, &level.words));
-        // A number needs no confirmation here. An option may also be a scale's own “not applicable”, which is no level.
+        // A number needs no confirmation here. An option may also be a scale's own “not
+        // applicable”, which is no level.
         let choice = match scale {
             _ if option.is_some() => None,
             Some(scale) => levels::certain_choice(scale, &level.words),

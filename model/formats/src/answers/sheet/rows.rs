@@ -34,7 +34,8 @@ pub(super) struct AnswerSheetReader<'a> {
     header: SheetHeader,
     questions: IdIndex<'a>,
     framework: &'a Framework,
-    /// Respondent whose rows are read. If `None`, all rows are read, and they must not name several respondents.
+    /// Respondent whose rows are read. If `None`, all rows are read, and they must not name several
+    /// respondents.
     respondent: Option<&'a str>,
     /// Respondents named in the rows so far.
     respondents: BTreeSet<String>,
@@ -75,7 +76,8 @@ impl<'a> AnswerSheetReader<'a> {
         }
     }
 
-    /// Reads the table `first`, and `others` with the same columns. If there are others, each problem names its sheet.
+    /// Reads the table `first`, and `others` with the same columns. If there are others, each
+    /// problem names its sheet.
     pub(super) fn read_tables(&mut self, first: &SourceTable, others: &[SourceTable]) {
         self.sheet.notes.clone_from(&first.notes);
         self.sheet.notes.extend(note_unread_columns("answers", &self.header.unknown));
@@ -92,7 +94,8 @@ impl<'a> AnswerSheetReader<'a> {
         }
     }
 
-    /// Names the sheets that are left out because they have other columns than the sheet `read`, or are hidden.
+    /// Names the sheets that are left out because they have other columns than the sheet `read`, or
+    /// are hidden.
     pub(super) fn add_unread_sheets(&mut self, unread: &[SourceTable], read: &SourceTable) {
         for table in unread {
             let has_columns = is_header(&table.header);
@@ -103,7 +106,8 @@ impl<'a> AnswerSheetReader<'a> {
         }
     }
 
-    /// Reads the rows of a table. Cells with an error or an uncomputed formula are reported as problems.
+    /// Reads the rows of a table. Cells with an error or an uncomputed formula are reported as
+    /// problems.
     fn read_table(&mut self, table: &SourceTable) {
         for faulty in &table.faulty {
             if let Some(column) = self.header.name_at(faulty.column) {
@@ -130,8 +134,8 @@ impl<'a> AnswerSheetReader<'a> {
         }
     }
 
-    /// Returns whether `row` is the first one that says something about `question`. Blank and equal rows are harmless,
-    /// as in a copied sheet.
+    /// Returns whether `row` is the first one that says something about `question`. Blank and equal
+    /// rows are harmless, as in a copied sheet.
     fn is_first_answer(&mut self, row: &TableRow, question: &Node) -> bool {
         let header = &self.header;
         let known = self.question_lines.entry(question.id.clone()).or_default();
@@ -193,8 +197,8 @@ impl<'a> AnswerSheetReader<'a> {
         }
     }
 
-    /// Returns whether the row belongs to the requested respondent. Also records the respondent and review that it
-    /// names.
+    /// Returns whether the row belongs to the requested respondent. Also records the respondent and
+    /// review that it names.
     fn is_requested(&mut self, row: &TableRow) -> bool {
         let name = self.header.cell(row, RESPONDENT).trim();
         if !name.is_empty() && self.respondents.len() < MAX_PROBLEMS {
@@ -235,7 +239,8 @@ impl<'a> AnswerSheetReader<'a> {
 
     /// Returns a problem of the whole sheet, if there is one. It replaces the problems of the rows.
     pub(super) fn file_problem(&self) -> Option<SheetProblem> {
-        // The sheet probably belongs to another framework. One message says that better than one for each row.
+        // The sheet probably belongs to another framework. One message says that better than one
+        // for each row.
         if self.question_lines.is_empty() && self.problems.len() > 1 {
             let text = "no row names a question of this framework";
             let hint = "`muster questions` lists them";

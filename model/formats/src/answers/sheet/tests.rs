@@ -65,8 +65,8 @@ fn a_row_with_totals_is_left_out_with_a_note() {
     assert_eq!(read.notes, expected);
 }
 
-/// Two scales whose option ids are 0 and 1, as after some imports, while their level numbers are 1 and 2. In the scale
-/// `digits`, the labels are 0 and 1 too.
+/// Two scales whose option ids are 0 and 1, as after some imports, while their level numbers are 1
+/// and 2. In the scale `digits`, the labels are 0 and 1 too.
 const SCORES: &str = r#"
 muster_pack: 1
 id: scores

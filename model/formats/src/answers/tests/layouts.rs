@@ -224,7 +224,8 @@ impl Sample {
     }
 }
 
-/// Returns the levels. Answers without a person are those of `respondent`, for whom the user is asked.
+/// Returns the levels. Answers without a person are those of `respondent`, for whom the user is
+/// asked.
 fn levels_of(reading: &TableReading, respondent: &str) -> Levels {
     let answers = reading
         .content

@@ -1,8 +1,8 @@
-//! Conversion of the implementation groups of a CISO Assistant library, named subsets of its requirements, to
-//! baselines.
+//! Conversion of the implementation groups of a CISO Assistant library, named subsets of its
+//! requirements, to baselines.
 //!
-//! Libraries don't say whether a group includes the groups before it. The import decides by the requirements of the
-//! groups and notes the reason, unless the user has chosen a [`GroupMode`].
+//! Libraries don't say whether a group includes the groups before it. The import decides by the
+//! requirements of the groups and notes the reason, unless the user has chosen a [`GroupMode`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,8 +24,8 @@ pub(super) fn group_baselines(
     mode: GroupMode,
 ) -> BTreeMap<Name, Baseline> {
     let definitions = framework.list_at("implementation_groups_definition");
-    // Positions of the requirements in each group. A group has none if all its nodes are sections, which can't be
-    // assessed.
+    // Positions of the requirements in each group. A group has none if all its nodes are sections,
+    // which can't be assessed.
     let mut requirements_by_group: BTreeMap<&str, BTreeSet<usize>> = BTreeMap::new();
     for (position, unattached) in unattached_nodes.iter().enumerate() {
         for tag in &unattached.node.tags {
@@ -70,8 +70,9 @@ pub(super) fn group_baselines(
 
 /// Decides whether each group has to be extended by the groups before it, and notes the reason.
 ///
-/// That is so for numbered groups without common requirements, such as `L1` and `L2`, where `L2` lists only its
-/// additions. A group that already lists the requirements of the one before it needs no extension.
+/// That is so for numbered groups without common requirements, such as `L1` and `L2`, where `L2`
+/// lists only its additions. A group that already lists the requirements of the one before it needs
+/// no extension.
 fn are_groups_cumulative(
     builder: &mut PackBuilder,
     names: &[&str],

@@ -1,11 +1,11 @@
 //! Questions that a library, the file format of CISO Assistant, asks about its requirements.
 //!
-//! - A question is kept if its answer has an effect, such as a score, if it depends on another question, or if it isn't
-//!   a single choice.
-//! - If the only question of a requirement is a single choice, the requirement itself takes its choices. Other
-//!   questions become nodes below it.
-//! - If none of a requirement's questions is kept, they become its guidance, and the requirement is answered as a
-//!   whole.
+//! - A question is kept if its answer has an effect, such as a score, if it depends on another
+//!   question, or if it isn't a single choice.
+//! - If the only question of a requirement is a single choice, the requirement itself takes its
+//!   choices. Other questions become nodes below it.
+//! - If none of a requirement's questions is kept, they become its guidance, and the requirement is
+//!   answered as a whole.
 //! - A requirement without a text takes that of its question.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,8 +45,8 @@ impl<'a> LibraryQuestion<'a> {
             && !self.choices().is_empty()
     }
 
-    /// Returns whether it is kept as a question: its answer sets a score, a result or groups, it depends on another
-    /// question, or it isn't a single choice.
+    /// Returns whether it is kept as a question: its answer sets a score, a result or groups, it
+    /// depends on another question, or it isn't a single choice.
     fn stays_question(&self) -> bool {
         let keys = ["add_score", "compute_result", "select_implementation_groups"];
         let has_effect =

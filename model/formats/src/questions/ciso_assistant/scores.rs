@@ -1,5 +1,5 @@
-//! Score scales of a CISO Assistant library: the framework's default, its named alternatives, and those of single
-//! requirements.
+//! Score scales of a CISO Assistant library: the framework's default, its named alternatives, and
+//! those of single requirements.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +31,8 @@ impl LibraryScales {
     /// Adds the scales of a framework to the pack.
     pub(super) fn new(builder: &mut PackBuilder, framework: &LocatedValue, language: &str) -> Self {
         let mut out = Self { language: language.to_owned(), ..Self::default() };
-        // A list of levels, or a table with the default levels in `scale` and others in `alternatives`.
+        // A list of levels, or a table with the default levels in `scale` and others in
+        // `alternatives`.
         let definition = framework.get("scores_definition");
         let default_levels =
             definition.map(|it| it.get("scale").unwrap_or(it)).and_then(LocatedValue::items);

@@ -2,13 +2,14 @@
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
-/// Bytes of a text that are read. The parser needs many times their size in memory, and a pack keeps far less.
+/// Bytes of a text that are read. The parser needs many times their size in memory, and a pack
+/// keeps far less.
 const MAX_BYTES: usize = 100_000;
 /// Depth of nested lists from which items aren't indented further.
 const MAX_INDENT: usize = 4;
 
-/// Converts Markdown to plain text. The markup of emphasis, links, headings and tables is removed; list markers are
-/// kept.
+/// Converts Markdown to plain text. The markup of emphasis, links, headings and tables is removed;
+/// list markers are kept.
 pub(super) fn strip_markdown(markdown: &str) -> String {
     let markdown = markdown.get(..markdown.floor_char_boundary(MAX_BYTES)).unwrap_or_default();
     let mut text = PlainText::default();
@@ -18,8 +19,8 @@ pub(super) fn strip_markdown(markdown: &str) -> String {
     text.out.trim_end().to_owned()
 }
 
-/// Enables tables, unless the text could be one that is mostly empty. The parser fills short rows with cells, so a
-/// hostile text of a few kilobytes could unfold to hundreds of thousands.
+/// Enables tables, unless the text could be one that is mostly empty. The parser fills short rows
+/// with cells, so a hostile text of a few kilobytes could unfold to hundreds of thousands.
 fn parser_options(markdown: &str) -> Options {
     let columns = markdown.lines().map(|it| it.matches('|').count()).max().unwrap_or(0);
     let cells = columns.saturating_mul(markdown.matches(['\n', '\r']).count());

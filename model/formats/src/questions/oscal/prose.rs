@@ -10,7 +10,8 @@ use super::markup::strip_markdown;
 const MAX_DEPTH: usize = 12;
 /// Maximum nesting depth of parameters in the choices of other parameters.
 const MAX_PARAMETER_DEPTH: usize = 3;
-/// Size in bytes after which nothing more is appended to a text. It is later truncated to the lower limit of packs.
+/// Size in bytes after which nothing more is appended to a text. It is later truncated to the lower
+/// limit of packs.
 const MAX_TEXT: usize = 40_000;
 
 /// Parameters by id.

@@ -1,7 +1,7 @@
 //! Comments on the cells of an XLSX workbook, which the XLSX library doesn't read.
 //!
-//! Sources: ECMA-376, part 1, clause 18.7 (comments), and part 2, clause 6.5 (relationships); MS-XLSX for threaded
-//! comments.
+//! Sources: ECMA-376, part 1, clause 18.7 (comments), and part 2, clause 6.5 (relationships);
+//! MS-XLSX for threaded comments.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -20,7 +20,8 @@ use crate::table::CellComment;
 
 const WORKBOOK: &str = "xl/workbook.xml";
 
-/// Returns the comments of each sheet by its name, for an archive that [`inspect`](super::inspect) has accepted.
+/// Returns the comments of each sheet by its name, for an archive that [`inspect`](super::inspect)
+/// has accepted.
 pub(super) fn read_comments(bytes: &[u8]) -> BTreeMap<String, Vec<CellComment>> {
     let Ok(archive) = ZipArchive::new(Cursor::new(bytes)) else { return BTreeMap::new() };
     let mut package = Package { archive, read: BTreeSet::new() };
@@ -69,7 +70,8 @@ impl Package<'_> {
     fn comments_of(&mut self, sheet: &str) -> Vec<CellComment> {
         let related = self.relationships(sheet);
         let mut texts = BTreeMap::new();
-        // For older programs, Excel repeats a thread as a plain comment with a long preface. The thread replaces it.
+        // For older programs, Excel repeats a thread as a plain comment with a long preface. The
+        // thread replaces it.
         for kind in ["/comments", "/threadedComment"] {
             for file in related.values().filter(|it| it.kind.ends_with(kind)) {
                 texts.extend(read_texts(&self.read_once(&file.path)));

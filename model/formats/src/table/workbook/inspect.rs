@@ -1,4 +1,5 @@
-//! Checks of a workbook before the XLSX library reads it: sizes, and cell references that the library doesn't check.
+//! Checks of a workbook before the XLSX library reads it: sizes, and cell references that the
+//! library doesn't check.
 //!
 //! Source for XLSX: Office Open XML, ECMA-376, part 1, clause 18,
 //! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
@@ -102,8 +103,8 @@ pub(super) fn inspect_workbook(file: &SourceFile<'_>) -> Result<WorkbookContents
     Ok(contents)
 }
 
-/// Returns whether the stated number of shared strings is impossibly high. The XLSX library reserves memory for that
-/// number.
+/// Returns whether the stated number of shared strings is impossibly high. The XLSX library
+/// reserves memory for that number.
 fn has_impossible_string_count(bytes: &[u8]) -> bool {
     let start = String::from_utf8_lossy(bytes.get(..4096).unwrap_or(bytes)).into_owned();
     start.split("uniqueCount").skip(1).any(|rest| {
@@ -116,7 +117,8 @@ fn has_impossible_string_count(bytes: &[u8]) -> bool {
     })
 }
 
-/// Reads the properties of an XML file of the archive. Returns `false` if the XLSX library can't read it safely.
+/// Reads the properties of an XML file of the archive. Returns `false` if the XLSX library can't
+/// read it safely.
 fn inspect_xml(bytes: &[u8], contents: &mut WorkbookContents) -> bool {
     let mut reader = Reader::from_reader(bytes);
     // The same setting as in the XLSX library, so that both find the same elements.
@@ -127,8 +129,8 @@ fn inspect_xml(bytes: &[u8], contents: &mut WorkbookContents) -> bool {
         let (element, is_empty) = match reader.read_event() {
             Ok(Event::Start(it)) => (it, false),
             Ok(Event::Empty(it)) => (it, true),
-            // A parse error is harmless: either the file isn't XML, such as an image, or the XLSX library stops at the
-            // same error.
+            // A parse error is harmless: either the file isn't XML, such as an image, or the XLSX
+            // library stops at the same error.
             Ok(Event::Eof) | Err(_) => return true,
             Ok(_) => continue,
         };
@@ -161,7 +163,8 @@ fn has_valid_references(element: &BytesStart<'_>) -> bool {
     })
 }
 
-/// Returns whether a reference like `A1`, `7` or `A1:C5` is valid. Columns end at XFD, rows at 1,048,576.
+/// Returns whether a reference like `A1`, `7` or `A1:C5` is valid. Columns end at XFD, rows at
+/// 1,048,576.
 fn is_valid_reference(reference: &str) -> bool {
     // Returns (column, row). A column is (number of letters, letters), so that AA sorts after Z.
     let parse = |text: &str| {

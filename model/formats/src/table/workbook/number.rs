@@ -5,8 +5,8 @@
 
 use muster_base::exact::Exact;
 
-/// Parts of a number format that affect the visible digits. Unlike in a spreadsheet, a format only pads a number with
-/// zeros and never rounds it.
+/// Parts of a number format that affect the visible digits. Unlike in a spreadsheet, a format only
+/// pads a number with zeros and never rounds it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct NumberFormat {
     is_percent: bool,
@@ -28,7 +28,8 @@ impl NumberFormat {
             match char {
                 ';' => break,
                 '"' => while chars.next().is_some_and(|it| it != '"') {},
-                // The next character is shown as it is, left as a space, or repeated to fill the cell.
+                // The next character is shown as it is, left as a space, or repeated to fill the
+                // cell.
                 '\\' | '_' | '*' => drop(chars.next()),
                 '[' => while chars.next().is_some_and(|it| it != ']') {},
                 _ => plain.push(char),
@@ -51,8 +52,8 @@ impl NumberFormat {
         Self { is_percent, digits: (zeros(whole), zeros(part)) }
     }
 
-    /// Formats a number with at most fifteen significant digits, the precision of spreadsheets. This removes the noise of
-    /// floating point, as in 0.30000000000000004.
+    /// Formats a number with at most fifteen significant digits, the precision of spreadsheets.
+    /// This removes the noise of floating point, as in 0.30000000000000004.
     pub(super) fn format_number(self, number: f64) -> String {
         let rounded = format!("{number:.14e}").parse().unwrap_or(number).to_string();
         let text = match (self.is_percent, rounded.parse::<Exact>()) {

@@ -144,7 +144,8 @@ fn read_sheet(
     }
 }
 
-/// Reads the text up to the end of an element, without drawings. The text of a comment goes to `comment`.
+/// Reads the text up to the end of an element, without drawings. The text of a comment goes to
+/// `comment`.
 fn read_text(
     reader: &mut Reader<&[u8]>,
     mut comment: Option<&mut String>,
@@ -185,7 +186,8 @@ fn read_text(
     }
 }
 
-/// Returns the value of a cell. `shown` is its text, in which numbers and dates are rounded and follow a locale.
+/// Returns the value of a cell. `shown` is its text, in which numbers and dates are rounded and
+/// follow a locale.
 fn cell_text(cell: &BytesStart<'_>, shown: String) -> String {
     let number = |code: &str| {
         let value = attribute(cell, "office:value").parse().ok()?;

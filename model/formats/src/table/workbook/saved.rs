@@ -1,7 +1,8 @@
-//! The time at which a workbook was last saved. Unlike the time of its file, it survives a download.
+//! The time at which a workbook was last saved. Unlike the time of its file, it survives a
+//! download.
 //!
-//! Sources: ECMA-376, part 2, clause 8 (core properties); `OpenDocument` 1.3, part 3, clause 4.3.2.10;
-//! MS-OLEPS, sections 2.20, 2.21 and 2.25.1.
+//! Sources: ECMA-376, part 2, clause 8 (core properties); `OpenDocument` 1.3, part 3, clause
+//! 4.3.2.10; MS-OLEPS, sections 2.20, 2.21 and 2.25.1.
 
 use std::io::{Cursor, Read as _};
 
@@ -47,7 +48,8 @@ fn element_text(xml: &str, name: &str) -> Option<String> {
     Some(text.xml10_content().trim().to_owned())
 }
 
-/// Reads the time from a property set, which is a table of ids and positions followed by typed values.
+/// Reads the time from a property set, which is a table of ids and positions followed by typed
+/// values.
 fn summary_time(stream: &[u8]) -> Option<Timestamp> {
     /// Place of the set's position in the stream.
     const SET_POSITION: usize = 44;

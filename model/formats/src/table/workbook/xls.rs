@@ -1,6 +1,8 @@
-//! Reader for the workbooks of Excel 97 to 2003 (`.xls`): a compound file with a stream of BIFF8 records.
+//! Reader for the workbooks of Excel 97 to 2003 (`.xls`): a compound file with a stream of BIFF8
+//! records.
 //!
-//! The reader of the XLSX library isn't used, because it allocates as much memory as the file asks for.
+//! The reader of the XLSX library isn't used, because it allocates as much memory as the file asks
+//! for.
 //!
 //! Source: MS-XLS, section 2.4 (records),
 //! <https://learn.microsoft.com/en-us/openspecs/office_file_formats/ms-xls/cd03cb5f-ca02-4934-a391-bb674cb8aa06>.
@@ -116,7 +118,8 @@ impl<'a> Record<'a> {
         self.characters(length.into())
     }
 
-    /// Reads a text of `length` UTF-16 units. Each continuation states again whether a unit takes one byte or two.
+    /// Reads a text of `length` UTF-16 units. Each continuation states again whether a unit takes
+    /// one byte or two.
     fn characters(&mut self, length: usize) -> Option<String> {
         let [mut flags] = self.bytes()?;
         let runs = if flags & 8 == 0 { 0 } else { usize::from(self.short()?) * 4 };
@@ -231,7 +234,8 @@ impl SharedData {
     }
 }
 
-/// Texts of the boxes on a sheet. A comment is such a box, and a later record that ties it to a cell.
+/// Texts of the boxes on a sheet. A comment is such a box, and a later record that ties it to a
+/// cell.
 #[derive(Default)]
 struct DrawnObjects {
     /// Id of the object whose records are being read.
@@ -274,7 +278,8 @@ fn flag_value(value: u8, kind: u8) -> CellValue {
     }
 }
 
-/// Decodes a number of four bytes. Its lowest bits tell whether it counts hundredths, and whether it is an integer.
+/// Decodes a number of four bytes. Its lowest bits tell whether it counts hundredths, and whether
+/// it is an integer.
 fn short_number(bytes: [u8; 4]) -> f64 {
     let bits = u32::from_le_bytes(bytes);
     let number = if bits & 2 == 0 {

@@ -1,7 +1,7 @@
 //! Settings that a framework supports: target levels, facts and baselines.
 //!
-//! A *fact* is a number that is entered for a review outside its questions, such as the number of incidents. Conditions
-//! of rungs can depend on it.
+//! A *fact* is a number that is entered for a review outside its questions, such as the number of
+//! incidents. Conditions of rungs can depend on it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -85,7 +85,8 @@ impl Measure {
 }
 
 impl Framework {
-    /// Returns whether `node` is asked with these `baselines`. An open question without tags always is.
+    /// Returns whether `node` is asked with these `baselines`. An open question without tags always
+    /// is.
     pub fn is_asked(&self, node: &Node, baselines: &BTreeSet<Name>) -> bool {
         let is_always_asked = node.scale.is_none() && node.tags.is_empty();
         node.is_question()
@@ -107,8 +108,8 @@ impl Framework {
         questions
     }
 
-    /// Returns the fewest nodes that assign the questions for which `is_wanted` holds, and no others but the closing
-    /// question, which all people get.
+    /// Returns the fewest nodes that assign the questions for which `is_wanted` holds, and no
+    /// others but the closing question, which all people get.
     pub fn fewest_nodes(&self, is_wanted: impl Fn(&NodeId) -> bool) -> Vec<NodeId> {
         fn has_any(node: &Node, matches: &dyn Fn(&Node) -> bool) -> bool {
             matches(node) || node.children.iter().any(|it| has_any(it, matches))
@@ -130,7 +131,8 @@ impl Framework {
         nodes
     }
 
-    /// Returns the names of the facts that conditions of this framework use, each once, in order of appearance.
+    /// Returns the names of the facts that conditions of this framework use, each once, in order of
+    /// appearance.
     pub fn fact_names(&self) -> Vec<Name> {
         let rungs = self.pack().ladders.iter().flat_map(|it| &it.rungs);
         let mut to_visit: Vec<&Condition> = rungs.flat_map(|it| &it.require).collect();
@@ -160,8 +162,8 @@ impl Framework {
         self.pack().measures.iter().any(Measure::counts_targets)
     }
 
-    /// Returns the possible targets of `node`: the levels of its scale, or of the scales of all questions below, then
-    /// the rungs of its ladders.
+    /// Returns the possible targets of `node`: the levels of its scale, or of the scales of all
+    /// questions below, then the rungs of its ladders.
     pub fn available_targets<'a>(&'a self, node: &'a Node) -> Vec<AvailableTarget<'a>> {
         let mut targets = Vec::new();
         let mut to_visit = vec![node];
@@ -188,8 +190,8 @@ impl Framework {
         targets
     }
 
-    /// Returns the target of each question: its own, or else that of its nearest ancestor. Targets that aren't an
-    /// option of the question's scale are skipped.
+    /// Returns the target of each question: its own, or else that of its nearest ancestor. Targets
+    /// that aren't an option of the question's scale are skipped.
     pub fn question_targets(
         &self,
         targets: &BTreeMap<NodeId, TargetLevel>,
@@ -257,7 +259,8 @@ impl Framework {
         }
     }
 
-    /// Checks that `question` may be left out of a review, which it may if it can be “not applicable”.
+    /// Checks that `question` may be left out of a review, which it may if it can be “not
+    /// applicable”.
     ///
     /// # Errors
     ///

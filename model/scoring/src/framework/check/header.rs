@@ -1,5 +1,5 @@
-//! Checks of everything in a pack besides its nodes, scales and scoring rules: title, languages, headline, barriers,
-//! benchmarks, crosswalk, repeated activities and baselines.
+//! Checks of everything in a pack besides its nodes, scales and scoring rules: title, languages,
+//! headline, barriers, benchmarks, crosswalk, repeated activities and baselines.
 
 use muster_base::ids::{Name, NodeId};
 

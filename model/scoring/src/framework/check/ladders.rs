@@ -1,7 +1,7 @@
 //! Checks of a pack's ladders: rungs and their conditions.
 //!
-//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. The
-//! keys of conditions are explained in `framework/rules/ladders.rs`.
+//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at`
+//! selects them. The keys of conditions are explained in `framework/rules/ladders.rs`.
 
 use muster_base::{
     exact::Exact,
@@ -207,8 +207,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Checks that `place` selects a node below every place of the ladder, unless the ladder has a rule for empty
-    /// conditions.
+    /// Checks that `place` selects a node below every place of the ladder, unless the ladder has a
+    /// rule for empty conditions.
     fn check_places_below(
         &mut self,
         path: &ValuePath,
@@ -245,8 +245,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Checks a selection of questions: their scales tell which options are met, and the ladder says how “not
-    /// applicable” and an empty selection count.
+    /// Checks a selection of questions: their scales tell which options are met, and the ladder
+    /// says how “not applicable” and an empty selection count.
     fn check_selection(
         &mut self,
         path: &ValuePath,

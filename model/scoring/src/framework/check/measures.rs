@@ -1,7 +1,8 @@
-//! Checks of a pack's measures: their inputs exist, and their rules cover missing and “not applicable” answers.
+//! Checks of a pack's measures: their inputs exist, and their rules cover missing and “not
+//! applicable” answers.
 //!
-//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. The
-//! keys of measures are explained in `framework/rules/measures.rs`.
+//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at`
+//! selects them. The keys of measures are explained in `framework/rules/measures.rs`.
 
 use muster_base::{exact::Exact, ids::OptionId};
 
@@ -20,8 +21,8 @@ impl<'a> PackChecker<'a, '_, '_> {
             &top,
             measures.iter().enumerate().map(|(index, it)| (index, it.id.as_str())),
         );
-        // For each measure checked so far: whether it can be without a value because all its inputs are “not
-        // applicable”.
+        // For each measure checked so far: whether it can be without a value because all its inputs
+        // are “not applicable”.
         let mut may_not_apply = Vec::new();
         for (index, measure) in measures.iter().enumerate() {
             let path = top.with_index(index);
@@ -55,8 +56,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Checks the inputs of a measure. Returns whether any of them can be “not applicable”. `may_not_apply` tells that
-    /// for each earlier measure.
+    /// Checks the inputs of a measure. Returns whether any of them can be “not applicable”.
+    /// `may_not_apply` tells that for each earlier measure.
     fn check_sources(
         &mut self,
         path: &ValuePath,
@@ -99,8 +100,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Checks that the measure at position `other`, which `measure` reads, is computed at or below the places of
-    /// `measure`.
+    /// Checks that the measure at position `other`, which `measure` reads, is computed at or below
+    /// the places of `measure`.
     fn check_reachable(&mut self, path: &ValuePath, measure: &Measure, other: usize) {
         let Some(other) = self.pack().measures.get(other) else { return };
         let reads_same_place = matches!(measure.of, MeasureSource::Many(_));
@@ -154,8 +155,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         questions.filter(is_read).filter_map(|it| flat.node(it)).collect()
     }
 
-    /// Returns whether the answer to a question can be “not applicable”, given by respondents or because the question
-    /// depends on another one.
+    /// Returns whether the answer to a question can be “not applicable”, given by respondents or
+    /// because the question depends on another one.
     pub(super) fn may_be_na(&self, node: &Node) -> bool {
         let scale = node.scale.as_ref().and_then(|it| self.pack().scales.get(it));
         node.depends_on.is_some() || scale.is_some_and(|it| it.na == Permission::Allow)
@@ -331,7 +332,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Checks depth and rounding. Refuses a measure that reads itself, nothing, or `children` at the root.
+    /// Checks depth and rounding. Refuses a measure that reads itself, nothing, or `children` at
+    /// the root.
     fn check_limits(&mut self, path: &ValuePath, measure: &Measure) {
         if measure.select.as_ref().is_some_and(|it| it.depth == 0) {
             self.add_problem(

@@ -89,7 +89,8 @@ impl PackChecker<'_, '_, '_> {
         }
     }
 
-    /// Checks that questions either have a scale or are open, and that their references to options are valid.
+    /// Checks that questions either have a scale or are open, and that their references to options
+    /// are valid.
     fn check_answering(&mut self, path: &ValuePath, node: &Node) {
         let scale = node.scale.as_ref();
         if let Some(name) = scale.filter(|it| !self.pack().scales.contains_key(it)) {
@@ -150,7 +151,8 @@ impl PackChecker<'_, '_, '_> {
 
     /// Checks that no question depends on itself through other questions.
     fn check_cycles(&mut self) {
-        // Each question depends on one other at most. So it is enough to follow the dependencies from each question.
+        // Each question depends on one other at most. So it is enough to follow the dependencies
+        // from each question.
         let dependencies: BTreeMap<usize, usize> = self
             .flat
             .nodes

@@ -1,7 +1,7 @@
 //! Checks of the rules that combine the answers of several respondents.
 //!
-//! The *quorum* is the number of voices that a question needs for a value. With `self_excluded`, a role has no
-//! voice in questions about itself, which carry a tag such as `about:ciso`.
+//! The *quorum* is the number of voices that a question needs for a value. With `self_excluded`, a
+//! role has no voice in questions about itself, which carry a tag such as `about:ciso`.
 
 use super::PackChecker;
 use crate::framework::problem::ValuePath;

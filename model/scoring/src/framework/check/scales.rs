@@ -1,5 +1,5 @@
-//! Checks of a pack's scales and their options. Options that stand for “not applicable” or for “not answered” don't
-//! count as levels.
+//! Checks of a pack's scales and their options. Options that stand for “not applicable” or for “not
+//! answered” don't count as levels.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,8 @@
-//! Conversion of one part of a pack from the tree to its type. All mistakes of the part are reported.
+//! Conversion of one part of a pack from the tree to its type. All mistakes of the part are
+//! reported.
 //!
-//! The *tree* is the parsed file (`LocatedValue`). A *part* is a table in it that serde reads as one type, such as a
-//! node or a measure.
+//! The *tree* is the parsed file (`LocatedValue`). A *part* is a table in it that serde reads as
+//! one type, such as a node or a measure.
 
 use std::collections::BTreeMap;
 
@@ -73,8 +74,9 @@ pub(crate) fn read_table<T>(
 
 /// Reads a table as `T`, without the keys in `separate_keys`, which the caller reads.
 ///
-/// `defaults` has a valid value for every key that `T` requires. If the table has a problem, each key is read alone with
-/// the defaults. So all problems are found, and the valid keys can still be checked.
+/// `defaults` has a valid value for every key that `T` requires. If the table has a problem, each
+/// key is read alone with the defaults. So all problems are found, and the valid keys can still be
+/// checked.
 pub(crate) fn read_part<T: DeserializeOwned>(
     problems: &mut PackProblems<'_>,
     value: &LocatedValue,
@@ -105,7 +107,8 @@ struct PartKeys<'a> {
 type TableReader<'a> =
     dyn FnMut(Map<String, Value>) -> Result<(), serde_path_to_error::Error<serde_json::Error>> + 'a;
 
-/// Does the work of [`read_part`] that is the same for every type. The last call of `read` gets the valid keys.
+/// Does the work of [`read_part`] that is the same for every type. The last call of `read` gets the
+/// valid keys.
 fn read_valid_keys(
     problems: &mut PackProblems<'_>,
     value: &LocatedValue,

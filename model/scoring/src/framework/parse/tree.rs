@@ -113,8 +113,8 @@ impl LocatedValue {
         }
     }
 
-    /// Returns the line of the value at the path `steps`. If that value doesn't exist, returns the line of the last
-    /// value on the path that does.
+    /// Returns the line of the value at the path `steps`. If that value doesn't exist, returns the
+    /// line of the last value on the path that does.
     pub(crate) fn line_at(&self, steps: &[PathStep]) -> u32 {
         let mut current = self;
         let mut line = self.line;
@@ -184,14 +184,15 @@ fn string_value(text: &str) -> Value {
     Value::String(text.to_owned())
 }
 
-/// Converts a number with a fraction to JSON. One that would then be written differently becomes text.
+/// Converts a number with a fraction to JSON. One that would then be written differently becomes
+/// text.
 fn unchanged_float_value(text: &str) -> Value {
     let number = serde_json::from_str::<serde_json::Number>(text).ok();
     number.filter(|it| it.to_string() == text).map_or_else(|| string_value(text), Value::Number)
 }
 
-/// Converts an integer to JSON. One that doesn't fit 64 bits becomes text, which [`Exact`](muster_base::exact::Exact)
-/// reads.
+/// Converts an integer to JSON. One that doesn't fit 64 bits becomes text, which
+/// [`Exact`](muster_base::exact::Exact) reads.
 fn integer_value(text: &str) -> Value {
     let plain = text.strip_prefix('+').unwrap_or(text);
     let small = plain.parse::<i64>().map(Value::from).ok();

@@ -1,4 +1,5 @@
-//! YAML 1.2 parser that keeps the line of each value. It uses the core schema and expands aliases within limits.
+//! YAML 1.2 parser that keeps the line of each value. It uses the core schema and expands aliases
+//! within limits.
 //!
 //! Source: YAML 1.2.2, section 10.3 (core schema), <https://yaml.org/spec/1.2.2/>.
 
@@ -22,8 +23,8 @@ pub type RepeatedKey = (u32, String);
 
 /// Reads one YAML document made by another program.
 ///
-/// Merge keys and ordered maps of older YAML versions are accepted and not interpreted. If a key occurs twice in a
-/// table, the last value counts, as in most programs, and the key is reported.
+/// Merge keys and ordered maps of older YAML versions are accepted and not interpreted. If a key
+/// occurs twice in a table, the last value counts, as in most programs, and the key is reported.
 pub fn parse_lenient(
     text: &str,
     limits: TreeLimits,
@@ -204,8 +205,9 @@ impl TreeBuilder {
     fn add_alias(&mut self, anchor: usize, line: u32) -> Result<(), PackProblem> {
         let Some((value, size)) = self.anchors.get(&anchor) else {
             if self.is_merging() {
-                // The alias refers to the table that is still being read, which happens if a file reuses an anchor's
-                // name. Merging a table into itself changes nothing, so the alias becomes null.
+                // The alias refers to the table that is still being read, which happens if a file
+                // reuses an anchor's name. Merging a table into itself changes nothing, so the
+                // alias becomes null.
                 return self.place_value(
                     LocatedValue { line, data: ValueData::Null },
                     0,

@@ -1,7 +1,8 @@
-//! Ladders as they are written in a pack: rungs, such as the tiers of a result, and the conditions for reaching them.
+//! Ladders as they are written in a pack: rungs, such as the tiers of a result, and the conditions
+//! for reaching them.
 //!
-//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. A
-//! question is *met* if the option of its answer is marked `met` on its scale.
+//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at`
+//! selects them. A question is *met* if the option of its answer is marked `met` on its scale.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +15,8 @@ use serde::{Deserialize, Serialize};
 use super::{InputFilter, RulePlace};
 use crate::framework::LocalizedText;
 
-/// An ordered list of rungs, such as tiers or maturity levels. The result is the highest rung reached.
+/// An ordered list of rungs, such as tiers or maturity levels. The result is the highest rung
+/// reached.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -40,7 +42,8 @@ pub struct Ladder {
 word_enum!(
     /// Order in which rungs are reached.
     LadderMode {
-        /// Rungs are reached in order: the result is the rung below the first one whose conditions fail.
+        /// Rungs are reached in order: the result is the rung below the first one whose conditions
+        /// fail.
         Cumulative,
         /// The result is the highest rung whose conditions hold, even if a lower one fails.
         Highest,
@@ -110,7 +113,8 @@ pub enum Condition {
     Evidence(EvidenceCondition),
     /// A share of the questions is answered.
     Answered(AnsweredCondition),
-    /// A fact (a number entered outside the questions, such as the number of incidents) stays within a limit.
+    /// A fact (a number entered outside the questions, such as the number of incidents) stays
+    /// within a limit.
     Facts(FactCondition),
     /// Another ladder at the same place reaches a rung.
     Ladder(LadderCondition),

@@ -1,8 +1,8 @@
 //! Measures as they are written in a pack: numbers computed from answers or other measures.
 //!
-//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. The
-//! option of an answer says whether the question is *met*, and its *credit* is the share of the requirement that it
-//! fulfils, from 0 to 1.
+//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at`
+//! selects them. The option of an answer says whether the question is *met*, and its *credit* is
+//! the share of the requirement that it fulfils, from 0 to 1.
 
 use std::collections::BTreeMap;
 
@@ -33,8 +33,8 @@ word_enum!(
         Count,
         /// A start value minus the points of unmet questions.
         Deduct,
-        /// Number of complete maturity levels (`level` of the questions) from the lowest upwards, plus the met share of
-        /// the first incomplete one.
+        /// Number of complete maturity levels (`level` of the questions) from the lowest upwards,
+        /// plus the met share of the first incomplete one.
         Stack,
     }
 );
@@ -68,7 +68,8 @@ word_enum!(
         Exclude,
         /// It counts as met.
         AsMet,
-        /// It counts as the target of the question: the one set for the review, else the best option.
+        /// It counts as the target of the question: the one set for the review, else the best
+        /// option.
         AsTarget,
         /// It counts as the lowest value.
         Worst,
@@ -96,11 +97,13 @@ word_enum!(
 pub enum BlankPolicy {
     /// It counts as the lowest value.
     Worst,
-    /// It counts as the lowest value once anything is answered; before that the measure has no value.
+    /// It counts as the lowest value once anything is answered; before that the measure has no
+    /// value.
     WorstOnceBegun,
     /// It is left out.
     Skip,
-    /// It is left out if at most this share of answers is missing. Otherwise the measure has no value.
+    /// It is left out if at most this share of answers is missing. Otherwise the measure has no
+    /// value.
     SkipUpTo(Exact),
     /// The measure has no value.
     Block,
@@ -114,8 +117,8 @@ pub enum BlankPolicy {
 #[serde(untagged)]
 #[serde(expecting = "the inputs are “items”, “children”, a measure or a list of measures")]
 pub enum MeasureSource {
-    /// `items` (all questions below), `children` (the same measure one level down), or another measure:
-    /// at the same place if it is computed there, else at the places below.
+    /// `items` (all questions below), `children` (the same measure one level down), or another
+    /// measure: at the same place if it is computed there, else at the places below.
     One(Name),
     /// Several measures at the same place.
     Many(Vec<MeasureId>),
@@ -127,12 +130,14 @@ impl MeasureSource {
         matches!(self, Self::One(name) if name.as_str() == "items")
     }
 
-    /// Returns whether it is `children`: the same measure one level down, or questions at the lowest level.
+    /// Returns whether it is `children`: the same measure one level down, or questions at the
+    /// lowest level.
     pub(crate) fn is_children(&self) -> bool {
         matches!(self, Self::One(name) if name.as_str() == "children")
     }
 
-    /// Returns whether it is `items` or `children`, and so reads questions instead of other measures.
+    /// Returns whether it is `items` or `children`, and so reads questions instead of other
+    /// measures.
     pub(crate) fn reads_questions(&self) -> bool {
         self.is_items() || self.is_children()
     }
@@ -186,7 +191,8 @@ pub struct Measure {
     /// Effect of a missing answer. Packs without it are refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blank: Option<BlankPolicy>,
-    /// Effect of “not applicable”. Packs without it are refused if an input can be “not applicable”.
+    /// Effect of “not applicable”. Packs without it are refused if an input can be “not
+    /// applicable”.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub na: Option<NaPolicy>,
     /// Maps the scale's range onto 0 to 1 before computing.

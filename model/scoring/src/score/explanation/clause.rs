@@ -1,7 +1,8 @@
 //! Statements that explain conditions and missing figures.
 //!
-//! A *place* is a node at which a measure or ladder is computed. A *record* is here a dated piece of evidence. A *fact*
-//! is a number that is entered for a review outside its questions, such as the number of incidents.
+//! A *place* is a node at which a measure or ladder is computed. A *record* is here a dated piece
+//! of evidence. A *fact* is a number that is entered for a review outside its questions, such as
+//! the number of incidents.
 
 use muster_base::{exact::Exact, ids::Name, time::Date};
 

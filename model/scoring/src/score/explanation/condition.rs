@@ -53,7 +53,8 @@ pub enum ConditionText {
     },
     /// A share of the questions is answered.
     Answered(Exact),
-    /// A fact (a number entered outside the questions, such as the number of incidents) is within its limit.
+    /// A fact (a number entered outside the questions, such as the number of incidents) is within
+    /// its limit.
     Fact {
         /// Its name.
         name: String,

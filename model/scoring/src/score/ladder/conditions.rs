@@ -1,12 +1,15 @@
-//! Evaluation of a rung's conditions at a node, with the figures and reasons that explain the result.
+//! Evaluation of a rung's conditions at a node, with the figures and reasons that explain the
+//! result.
 //!
-//! The kinds of conditions are defined in `framework/rules/ladders.rs`. A *place* is a node at which a measure or
-//! ladder is computed. An *item* (`QuestionItem`) is a question with the combined value of its answers.
+//! The kinds of conditions are defined in `framework/rules/ladders.rs`. A *place* is a node at
+//! which a measure or ladder is computed. An *item* (`QuestionItem`) is a question with the
+//! combined value of its answers.
 //!
 //! While answers are missing, a condition has one of four results:
 //! - It holds: `holds` is `Some(true)`.
 //! - It is undetermined, for example because its measure has no value yet: `holds` is `None`.
-//! - It fails for now, such as a mean that further answers may raise: `Some(false)` with `may_still_hold`.
+//! - It fails for now, such as a mean that further answers may raise: `Some(false)` with
+//!   `may_still_hold`.
 //! - It fails for good: `Some(false)` without `may_still_hold`.
 
 mod essentials;
@@ -194,8 +197,8 @@ impl<'a> ConditionEvaluator<'a> {
         found.map_or_else(|| measure.to_string(), |it| measure_title(self.flat().pack, it))
     }
 
-    /// Returns whether a condition without applicable inputs holds. The ladder's setting `empty` decides; without it,
-    /// such a condition is undetermined.
+    /// Returns whether a condition without applicable inputs holds. The ladder's setting `empty`
+    /// decides; without it, such a condition is undetermined.
     fn result_without_inputs(&self) -> Option<bool> {
         self.ladder.empty.map(|it| it == EmptyConditionResult::Pass)
     }
@@ -225,7 +228,8 @@ impl<'a> ConditionEvaluator<'a> {
         }
     }
 
-    /// Evaluates the condition that a measure at this node is at least `min` and less than `below`. Both are optional.
+    /// Evaluates the condition that a measure at this node is at least `min` and less than `below`.
+    /// Both are optional.
     fn evaluate_measure(&self, condition: &MeasureCondition) -> EvaluatedCondition {
         let bound = |limit: &ConditionLimit| match limit {
             ConditionLimit::Number(number) => FigureBound::Number(number.clone()),
@@ -248,7 +252,8 @@ impl<'a> ConditionEvaluator<'a> {
             match self.resolve_limit(limit) {
                 Ok(limit) => {
                     let is_within = if is_min { value >= limit } else { value < limit };
-                    // Only one limit is shown: the first one that is violated, or else the first one.
+                    // Only one limit is shown: the first one that is violated, or else the first
+                    // one.
                     if shown_limit.is_none() || (holds && !is_within) {
                         shown_limit = Some(limit);
                     }
@@ -274,14 +279,16 @@ impl<'a> ConditionEvaluator<'a> {
         EvaluatedCondition { may_still_hold, ..evaluated }
     }
 
-    /// Returns whether answers at or below `node_index` are missing, so that a figure there may still change.
+    /// Returns whether answers at or below `node_index` are missing, so that a figure there may
+    /// still change.
     fn lacks_answers(&self, node_index: usize) -> bool {
         let items =
             self.context.items.get(self.flat().question_range(node_index)).unwrap_or_default();
         items.iter().any(QuestionItem::may_get_answer)
     }
 
-    /// Lists the unmet and unanswered questions, if the measure of the condition is a share or count of met questions.
+    /// Lists the unmet and unanswered questions, if the measure of the condition is a share or
+    /// count of met questions.
     fn unfulfilled_questions(&self, it: &MeasureCondition) -> Vec<Clause> {
         let scheme = self.context.scheme;
         let Some(index) = scheme.index_of(it.measure.as_str()) else { return Vec::new() };
@@ -310,8 +317,9 @@ impl<'a> ConditionEvaluator<'a> {
         unfulfilled.clauses(self.flat())
     }
 
-    /// Evaluates the condition that a measure is at least `min` at each of its places below this node, with up to
-    /// `except` exceptions. An example is “every dimension but one scores at least 2.6”.
+    /// Evaluates the condition that a measure is at least `min` at each of its places below this
+    /// node, with up to `except` exceptions. An example is “every dimension but one scores at least
+    /// 2.6”.
     fn evaluate_each(&self, condition: &EachCondition) -> EvaluatedCondition {
         let title = self.measure_title(&condition.measure);
         let text = ConditionText::Everywhere {
@@ -366,7 +374,8 @@ impl<'a> ConditionEvaluator<'a> {
         }
     }
 
-    /// Evaluates the condition that a fact, a number entered for the review such as open findings, is at most `max`.
+    /// Evaluates the condition that a fact, a number entered for the review such as open findings,
+    /// is at most `max`.
     fn evaluate_fact(&self, it: &FactCondition) -> EvaluatedCondition {
         let name = it.id.as_str().replace(['-', '_'], " ");
         let text = ConditionText::Fact { name: name.clone(), max: it.max.clone() };
@@ -418,8 +427,8 @@ impl<'a> ConditionEvaluator<'a> {
         }
     }
 
-    /// Evaluates the condition that another ladder reaches at least the rung `min` at each of its places below this
-    /// node. Places where nothing applies are left out.
+    /// Evaluates the condition that another ladder reaches at least the rung `min` at each of its
+    /// places below this node. Places where nothing applies are left out.
     fn evaluate_each_ladder(&self, it: &EachLadderCondition) -> EvaluatedCondition {
         let Some(other) = self.find_rung(&it.ladder, &it.min) else {
             let ladder = it.ladder.to_string();
@@ -512,8 +521,9 @@ impl RequiredRung<'_> {
 
 /// Returns whether all conditions hold; `None` if one is undetermined and none fails for good.
 ///
-/// So a condition that only fails for now doesn't fail a rung that is undetermined anyway. Otherwise missing answers
-/// would look like a low tier. An unrated essential only matters if all other conditions hold.
+/// So a condition that only fails for now doesn't fail a rung that is undetermined anyway.
+/// Otherwise missing answers would look like a low tier. An unrated essential only matters if all
+/// other conditions hold.
 fn all_hold(conditions: &[EvaluatedCondition]) -> Option<bool> {
     let lacks_figure = |it: &EvaluatedCondition| {
         it.holds.is_none() && !matches!(it.text, ConditionText::Essentials(_))

@@ -1,11 +1,12 @@
 //! The range of possible results, kept up to date while answers are given.
 //!
-//! The bounds come from the parent module and from `rungs`, and may be wider than necessary. To tell whether they are
-//! exact, the review is also scored twice with the missing answers filled in: with the lowest and the highest options.
+//! The bounds come from the parent module and from `rungs`, and may be wider than necessary. To
+//! tell whether they are exact, the review is also scored twice with the missing answers filled in:
+//! with the lowest and the highest options.
 //!
-//! An *item* (`QuestionItem`) is a question with the combined value of its answers. An item is *blank* if no answer
-//! counts yet. It *awaits a dependency* if an unanswered question decides whether it is asked at all. `may_get_answer`
-//! is true in both cases.
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. An item is
+//! *blank* if no answer counts yet. It *awaits a dependency* if an unanswered question decides
+//! whether it is asked at all. `may_get_answer` is true in both cases.
 
 use std::collections::BTreeMap;
 
@@ -34,7 +35,8 @@ pub(crate) struct ProvisionalRange {
 }
 
 impl ProvisionalRange {
-    /// Computes the range of results that are possible after `evaluation`; `None` if no answer is missing.
+    /// Computes the range of results that are possible after `evaluation`; `None` if no answer is
+    /// missing.
     pub(crate) fn new(context: EvaluationContext<'_>, evaluation: &Evaluation) -> Option<Self> {
         if context.scheme.rates_groups()
             || !evaluation.items.iter().any(QuestionItem::may_get_answer)
@@ -61,8 +63,8 @@ impl ProvisionalRange {
         Some(empty_range.update(context, evaluation, &blank, &flat.nodes_upwards()))
     }
 
-    /// Updates the range after the answers to the questions `changed` have changed. `path` lists these and all nodes
-    /// above them.
+    /// Updates the range after the answers to the questions `changed` have changed. `path` lists
+    /// these and all nodes above them.
     pub(crate) fn update(
         mut self,
         context: EvaluationContext<'_>,
@@ -93,8 +95,8 @@ impl ProvisionalRange {
         self.value_ranges.get(measure)?.get(&node_index)?.range.as_ref()
     }
 
-    /// Returns the worst and best possible rung of the ladder at position `index`, at a node. Returns `None` if no
-    /// answer is missing there, or if no answers can decide the ladder.
+    /// Returns the worst and best possible rung of the ladder at position `index`, at a node.
+    /// Returns `None` if no answer is missing there, or if no answers can decide the ladder.
     pub(crate) fn rung_range(
         &self,
         context: EvaluationContext<'_>,
@@ -113,8 +115,9 @@ impl ProvisionalRange {
         if rungs.is_undecidable() {
             return None;
         }
-        // The range is exact if the lowest and highest answers actually lead to its ends, and no question awaits a
-        // dependency: the two filled evaluations don't account for answers that change which questions are asked.
+        // The range is exact if the lowest and highest answers actually lead to its ends, and no
+        // question awaits a dependency: the two filled evaluations don't account for answers that
+        // change which questions are asked.
         let is_reached = |filled: &Evaluation, rank: Option<usize>| {
             let ladder_evaluation = filled.ladder_at(index, node_index);
             ladder_evaluation.is_some_and(|it| it.undetermined.is_none() && it.reached == rank)
@@ -128,8 +131,9 @@ impl ProvisionalRange {
 }
 
 impl RangeEnd {
-    /// Copies the state of a question from `evaluation` to `filled`. An unanswered question gets the option at this end
-    /// of its scale. At the high end it also gets evidence, dated on the day of the result.
+    /// Copies the state of a question from `evaluation` to `filled`. An unanswered question gets
+    /// the option at this end of its scale. At the high end it also gets evidence, dated on the day
+    /// of the result.
     fn fill_question(
         self,
         context: EvaluationContext<'_>,

@@ -1,12 +1,13 @@
 //! Rungs that a ladder may reach once the missing answers are given.
 //!
-//! The `evaluate_…` methods mirror those in `ladder/conditions.rs`, which describe each kind of condition. Instead of
-//! whether it holds now, they tell whether it may hold and whether it may fail. The best rung assumes that every
-//! condition holds that may hold; the worst rung assumes that every condition fails that may fail.
+//! The `evaluate_…` methods mirror those in `ladder/conditions.rs`, which describe each kind of
+//! condition. Instead of whether it holds now, they tell whether it may hold and whether it may
+//! fail. The best rung assumes that every condition holds that may hold; the worst rung assumes
+//! that every condition fails that may fail.
 //!
-//! An *item* (`QuestionItem`) is a question with the combined value of its answers. It *awaits a dependency* if an
-//! unanswered question decides whether it is asked at all. A question *drops out* if it turns out not to apply and is
-//! therefore not counted.
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. It *awaits a
+//! dependency* if an unanswered question decides whether it is asked at all. A question *drops out*
+//! if it turns out not to apply and is therefore not counted.
 
 use std::collections::BTreeMap;
 
@@ -26,8 +27,8 @@ use crate::{
     },
 };
 
-/// Possible results of a condition once the missing answers are given. If it may neither hold nor fail, it stays
-/// undetermined.
+/// Possible results of a condition once the missing answers are given. If it may neither hold nor
+/// fail, it stays undetermined.
 #[derive(Debug, Clone, Copy)]
 struct PossibleResult {
     may_hold: bool,
@@ -36,8 +37,8 @@ struct PossibleResult {
     nothing_applies: Likelihood,
 }
 
-/// Whether something will be the case once the missing answers are given. The variants are ordered, so the minimum of
-/// several tells whether all of them will be the case.
+/// Whether something will be the case once the missing answers are given. The variants are ordered,
+/// so the minimum of several tells whether all of them will be the case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Likelihood {
     Never,
@@ -67,7 +68,8 @@ impl PossibleResult {
     }
 }
 
-/// Worst and best rung that a ladder may reach. `None` means that not even the lowest rung is reached.
+/// Worst and best rung that a ladder may reach. `None` means that not even the lowest rung is
+/// reached.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct RungRange {
     pub(super) worst: Option<usize>,
@@ -79,7 +81,8 @@ pub(super) struct RungRange {
 impl RungRange {
     /// Returns whether a rung stays undetermined whatever is answered.
     ///
-    /// Such a rung can't fail, which raises `worst`, and it can't hold, which lowers `best`. So the two ends cross.
+    /// Such a rung can't fail, which raises `worst`, and it can't hold, which lowers `best`. So the
+    /// two ends cross.
     pub(super) fn is_undecidable(&self) -> bool {
         self.worst > self.best
     }
@@ -89,7 +92,8 @@ impl RungRange {
 pub(super) type RungRanges = Vec<BTreeMap<usize, RungRange>>;
 
 impl RangeContext<'_> {
-    /// Recomputes the possible rungs of every ladder at the nodes of `path`, which lists lower nodes first.
+    /// Recomputes the possible rungs of every ladder at the nodes of `path`, which lists lower
+    /// nodes first.
     pub(super) fn update_rungs(
         self,
         path: &[usize],
@@ -252,8 +256,8 @@ impl RungRangeFinder<'_> {
         PossibleResult { may_hold, may_fail, nothing_applies: Likelihood::Surely }
     }
 
-    /// Evaluates a condition on the share of answered questions. It holds once all answers are given, unless no
-    /// question applies.
+    /// Evaluates a condition on the share of answered questions. It holds once all answers are
+    /// given, unless no question applies.
     fn evaluate_answered(&self) -> PossibleResult {
         let questions = self.flat().questions_at(self.node_index);
         let surely_applies = questions.iter().any(|node_index| {
@@ -367,7 +371,8 @@ impl RungRangeFinder<'_> {
     fn evaluate_share(&self, filter: &InputFilter, min: &Exact) -> PossibleResult {
         let mut surely_met = 0;
         let mut surely_unmet = 0;
-        // The result of an uncertain question depends on missing answers. Some of them may also drop out.
+        // The result of an uncertain question depends on missing answers. Some of them may also
+        // drop out.
         let mut uncertain = 0;
         let mut may_drop_out = 0;
         for node_index in self.flat().selected_questions(filter, self.node_index) {
@@ -384,8 +389,8 @@ impl RungRangeFinder<'_> {
         }
         let total: usize = surely_met + surely_unmet + uncertain;
         let share = |met: usize, of: usize| Exact::count(met).checked_div(&Exact::count(of));
-        // In the best case the uncertain questions are all met, or they drop out. In the worst case none of them is
-        // met.
+        // In the best case the uncertain questions are all met, or they drop out. In the worst case
+        // none of them is met.
         let may_hold = share(surely_met + uncertain, total).is_some_and(|it| it >= *min)
             || (may_drop_out > 0
                 && share(surely_met, surely_met + surely_unmet).is_some_and(|it| it >= *min));
@@ -448,7 +453,8 @@ impl RungRangeFinder<'_> {
             });
         let found = recent.count();
         let needed = usize::try_from(it.at_least).unwrap_or(usize::MAX);
-        // One more answer may bring any number of dated pieces of evidence, so a single missing answer can be enough.
+        // One more answer may bring any number of dated pieces of evidence, so a single missing
+        // answer can be enough.
         let may_get_more =
             may_get_evidence(flat, &evaluation.items, inputs, self.node_index, &it.kind);
         PossibleResult {
@@ -476,8 +482,8 @@ impl RungRangeFinder<'_> {
         PossibleResult { may_hold, may_fail, nothing_applies: rungs.nothing_applies }
     }
 
-    /// Evaluates the condition that another ladder reaches a rung at each node below. Nodes without applicable inputs
-    /// are left out.
+    /// Evaluates the condition that another ladder reaches a rung at each node below. Nodes without
+    /// applicable inputs are left out.
     fn evaluate_each_ladder(&self, condition: &EachLadderCondition) -> PossibleResult {
         let found = self.find_rung(condition.ladder.as_str(), condition.min.as_str());
         let Some((index, other, needed)) = found else { return PossibleResult::UNDETERMINED };

@@ -1,6 +1,7 @@
 //! Voices of a question, and their combination. A voice is the answer of one person.
 //!
-//! The *figure* of a voice is the value of its option, or the position of the option if the scale has no values.
+//! The *figure* of a voice is the value of its option, or the position of the option if the scale
+//! has no values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,8 +37,8 @@ enum RespondentVote<'a> {
 
 /// The set of members who answered any question, collected question by question.
 ///
-/// The answers to a question are sorted by member, so one pass over the sorted set finds the new ones. That avoids a
-/// search for each answer.
+/// The answers to a question are sorted by member, so one pass over the sorted set finds the new
+/// ones. That avoids a search for each answer.
 #[derive(Default)]
 pub(super) struct RespondentSet {
     /// Members who answered any of the previous questions; sorted.
@@ -49,7 +50,8 @@ pub(super) struct RespondentSet {
 }
 
 impl RespondentSet {
-    /// Adds a member who answered the current question. Members of a question must be added in ascending order.
+    /// Adds a member who answered the current question. Members of a question must be added in
+    /// ascending order.
     pub(super) fn add_answer(&mut self, member: MemberId, answer: &Answer) {
         if matches!(answer.value, AnswerValue::Text(_) | AnswerValue::Number(_)) {
             return;
@@ -161,8 +163,8 @@ impl QuestionContext<'_> {
 
 /// Returns the position of `id` in `option_ids`.
 ///
-/// It is called for every answer, so it first compares addresses, then last bytes: equal ids mostly share memory, and
-/// different ones mostly differ at the end.
+/// It is called for every answer, so it first compares addresses, then last bytes: equal ids mostly
+/// share memory, and different ones mostly differ at the end.
 fn option_position_by_id(option_ids: &[&[u8]], id: &[u8]) -> Option<usize> {
     let found = option_ids.iter().position(|it| std::ptr::eq(*it, id));
     found.or_else(|| option_ids.iter().position(|it| it.last() == id.last() && *it == id))
@@ -200,8 +202,8 @@ pub(super) fn combine_figures(method: CombineMethod, sorted: &[&(Exact, Exact)])
             sum.checked_div(&total)
         }
         CombineMethod::Median => {
-            // The weighted median is the figure at which the weights so far exceed half of the total. If they are
-            // exactly half, it lies midway to the next figure.
+            // The weighted median is the figure at which the weights so far exceed half of the
+            // total. If they are exactly half, it lies midway to the next figure.
             let mut cumulative_weight = Exact::zero();
             let mut rest = sorted.iter().peekable();
             while let Some(voice) = rest.next() {

@@ -5,7 +5,8 @@ use std::fmt::Debug;
 use muster_base::exact::Exact;
 use muster_scoring::score::QuestionOutcome;
 
-/// Returns the `Debug` text of `data` with plain numbers, and without quotation marks and empty fields.
+/// Returns the `Debug` text of `data` with plain numbers, and without quotation marks and empty
+/// fields.
 pub(super) fn data_text(data: &impl Debug) -> String {
     let mut text = format!("{data:?}").replace('"', "");
     while let Some((before, rest)) = text.split_once("Exact(Small(") {

@@ -1,7 +1,7 @@
 //! Tests of each operator of measures and each condition of rungs.
 //!
-//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers `q1` with option 4, and
-//! `q2` with “not applicable”.
+//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers
+//! `q1` with option 4, and `q2` with “not applicable”.
 
 use super::*;
 
@@ -365,8 +365,8 @@ fn an_answer_that_may_not_count_widens_the_range_of_stacked_levels() {
         let range = outcome.provisional.unwrap();
         [range.worst, range.best].map(|it| it.unwrap().name)
     };
-    // If question 2 counts, the first level is half met. If it doesn't, the level is fully met (first case) or not met
-    // at all (second case).
+    // If question 2 counts, the first level is half met. If it doesn't, the level is fully met
+    // (first case) or not met at all (second case).
     assert_eq!(range("1", "a: q1=full q2=none q3=none"), ["Floor", "Top"]);
     assert_eq!(range("0.5", "a: q1=none q2=full q3=none"), ["Floor", "Top"]);
 }

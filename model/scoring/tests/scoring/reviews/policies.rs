@@ -1,8 +1,8 @@
-//! Tests of the rules for missing and “not applicable” answers, targets, baselines, answers about oneself, proof,
-//! and items that are due again.
+//! Tests of the rules for missing and “not applicable” answers, targets, baselines, answers about
+//! oneself, proof, and items that are due again.
 //!
-//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers `q1` with option 4, and
-//! `q2` with “not applicable”.
+//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers
+//! `q1` with option 4, and `q2` with “not applicable”.
 
 use super::*;
 

@@ -10,8 +10,8 @@ fn cases(default: u32) -> u32 {
     number.and_then(|it| it.parse().ok()).unwrap_or(default)
 }
 
-/// A random framework with two or three dimensions of up to three questions each. Rules are given by their positions in
-/// the lists below.
+/// A random framework with two or three dimensions of up to three questions each. Rules are given
+/// by their positions in the lists below.
 #[derive(Debug, Clone)]
 struct SmallFramework {
     /// Weight of each question, by dimension.
@@ -246,8 +246,9 @@ fn inputs_with_answers(small: &SmallFramework, answers: &[Option<u8>]) -> Scorin
     inputs
 }
 
-/// Returns `inputs` with answers of another respondent to all questions that have no value in `outcome`. `completion`
-/// has an answer for each question, as a number for [`SmallFramework::answer_script`].
+/// Returns `inputs` with answers of another respondent to all questions that have no value in
+/// `outcome`. `completion` has an answer for each question, as a number for
+/// [`SmallFramework::answer_script`].
 fn fill_missing_answers(
     small: &SmallFramework,
     inputs: &ScoringInputs,
@@ -375,7 +376,8 @@ proptest! {
     fn an_updated_result_equals_one_computed_from_scratch(
         small in small_framework(),
         answers in random_answers(),
-        // Question, answer (6 removes it), whether it is an agreed answer, and whether the result is updated after it.
+        // Question, answer (6 removes it), whether it is an agreed answer, and whether the result
+        // is updated after it.
         changes in prop::collection::vec((0_usize..14, 0_u8..7, any::<bool>(), any::<bool>()), 1..8),
     ) {
         let framework = parse_framework(&small.pack());

@@ -1,11 +1,13 @@
-//! Tests of results while answers are missing: possible rungs, and reasons why a rung is undetermined.
+//! Tests of results while answers are missing: possible rungs, and reasons why a rung is
+//! undetermined.
 //!
-//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers `q1` with option 4, and
-//! `q2` with “not applicable”.
+//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers
+//! `q1` with option 4, and `q2` with “not applicable”.
 
 use super::*;
 
-/// Returns a framework of two areas with four questions each. The first two questions of an area have level 1.
+/// Returns a framework of two areas with four questions each. The first two questions of an area
+/// have level 1.
 fn framework_with_areas(measures: &str, ladders: &str) -> Framework {
     let mut nodes = String::new();
     for area in ["a", "b"] {
@@ -63,7 +65,8 @@ const AREA_LADDER: &str = r#"  - id: state
       - {id: full, name: {en: Full}, require: [{all_met: {}}]}
 "#;
 
-/// Formats the rung reached on each ladder, with the possible rungs in brackets, and the conditions at the root.
+/// Formats the rung reached on each ladder, with the possible rungs in brackets, and the conditions
+/// at the root.
 ///
 /// “At most” marks a range that may be wider than necessary, and “open” an undetermined condition.
 fn describe_ladders(framework: &Framework, script: &str) -> String {

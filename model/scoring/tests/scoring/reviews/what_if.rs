@@ -1,7 +1,7 @@
 //! Tests of results with assumed answers.
 //!
-//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers `q1` with option 4, and
-//! `q2` with “not applicable”.
+//! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers
+//! `q1` with option 4, and `q2` with “not applicable”.
 
 use super::*;
 

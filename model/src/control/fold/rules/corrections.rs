@@ -19,8 +19,8 @@ use crate::control::{
 impl PendingOperation<'_> {
     /// Corrects a name.
     ///
-    /// Members may rename themselves and their own devices. Facilitators may also rename other members, assessments and
-    /// reviews. Only owners may rename the workspace.
+    /// Members may rename themselves and their own devices. Facilitators may also rename other
+    /// members, assessments and reviews. Only owners may rename the workspace.
     pub(super) fn apply_rename(
         &mut self,
         author: OperationAuthor,
@@ -91,7 +91,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Removes a review. Once collecting has ended, that takes an owner who has seen all its signatures.
+    /// Removes a review. Once collecting has ended, that takes an owner who has seen all its
+    /// signatures.
     pub(super) fn remove_review(
         &mut self,
         author: OperationAuthor,

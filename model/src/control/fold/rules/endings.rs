@@ -1,8 +1,8 @@
 //! Rules that decide whose answers count in a review: endings of the collection, and exclusions.
 //!
-//! A submission names the *heads* (latest edits) of a member's lane. An *ending* is a reveal or a finish. It *pins*
-//! heads: from then on only pinned edits and their ancestors count. Endings add up, so a further reveal lets late
-//! answers count.
+//! A submission names the *heads* (latest edits) of a member's lane. An *ending* is a reveal or a
+//! finish. It *pins* heads: from then on only pinned edits and their ancestors count. Endings add
+//! up, so a further reveal lets late answers count.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -39,7 +39,8 @@ impl PendingOperation<'_> {
         self.end_collecting(author, id, named)
     }
 
-    /// Records an ending. If its author knew of none, it pins every lane, whether `named` has it or not.
+    /// Records an ending. If its author knew of none, it pins every lane, whether `named` has it or
+    /// not.
     pub(super) fn end_collecting(
         &mut self,
         author: OperationAuthor,
@@ -64,7 +65,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Pins late `heads` of `member`, and notes whether the other answers could be read when they were written.
+    /// Pins late `heads` of `member`, and notes whether the other answers could be read when they
+    /// were written.
     fn count_late(
         &mut self,
         author: OperationAuthor,
@@ -99,7 +101,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Excludes the answers of a removed member. As with the removal, facilitators may do so for guests only.
+    /// Excludes the answers of a removed member. As with the removal, facilitators may do so for
+    /// guests only.
     pub(super) fn exclude_answers(
         &mut self,
         author: OperationAuthor,
@@ -137,8 +140,8 @@ impl PendingOperation<'_> {
 }
 
 impl FoldedLane {
-    /// Pins the heads that an ending names, if they include all `submitted` ones. Otherwise pins those and raises an
-    /// alarm, so that a facilitator can't leave out submitted answers.
+    /// Pins the heads that an ending names, if they include all `submitted` ones. Otherwise pins
+    /// those and raises an alarm, so that a facilitator can't leave out submitted answers.
     fn pin_heads(&mut self, submitted: Option<Vec<EditId>>, named: Option<Vec<EditId>>) {
         let alarm = match (&submitted, &named) {
             (Some(_), None) => Some(ReviewAlarm::LeftOut),

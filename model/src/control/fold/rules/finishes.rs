@@ -16,7 +16,8 @@ use crate::control::{
 };
 
 impl PendingOperation<'_> {
-    /// Records a finish. It needs no other operation on the review, so it stays if a removal voids those.
+    /// Records a finish. It needs no other operation on the review, so it stays if a removal voids
+    /// those.
     pub(super) fn finish_review(&mut self, author: OperationAuthor) -> Result<(), RejectReason> {
         let ControlOp::Finish { review: id, state, replaces, signature } = &self.entry.body.op
         else {
@@ -33,7 +34,8 @@ impl PendingOperation<'_> {
             self.build_finish(author, *id, state, replaces).ok_or(RejectReason::NoSuchReview)?;
         finish.signatures.extend(signature);
         let review = self.review(*id)?;
-        // Only an owner who knows of a finish can remove its review, so a concurrent removal is undone.
+        // Only an owner who knows of a finish can remove its review, so a concurrent removal is
+        // undone.
         review.removed = None;
         review.add_listed(&finish);
         review.finishes.push(finish);
@@ -140,7 +142,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Adds and withdraws requests to sign. Only members can be asked. Asking a member again changes nothing.
+    /// Adds and withdraws requests to sign. Only members can be asked. Asking a member again
+    /// changes nothing.
     pub(super) fn apply_sign_requests(
         &mut self,
         author: OperationAuthor,
@@ -166,7 +169,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Adds the signature of a facilitator, an owner, or a member who was asked to sign, to a finish.
+    /// Adds the signature of a facilitator, an owner, or a member who was asked to sign, to a
+    /// finish.
     pub(super) fn apply_signature(&mut self, author: OperationAuthor) -> Result<(), RejectReason> {
         let ControlOp::Sign { review, finish, signature } = &self.entry.body.op else {
             return Ok(());

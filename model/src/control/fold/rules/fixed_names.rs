@@ -1,6 +1,7 @@
 //! Fixes the names and titles of a review when it is finished.
 //!
-//! The names are those that the author of that operation knew, so a concurrent renaming doesn't change them.
+//! The names are those that the author of that operation knew, so a concurrent renaming doesn't
+//! change them.
 
 use std::collections::{BTreeMap, BTreeSet};
 

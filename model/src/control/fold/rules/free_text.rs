@@ -18,7 +18,8 @@ impl PendingOperation<'_> {
         envelopes: &[EnvelopeId],
     ) -> Result<(), RejectReason> {
         let is_own = self.control.member_id_of(&self.entry.author) == Some(member);
-        // Respondents take back their free text also if they were removed meanwhile. A former facilitator's may be part of a result.
+        // Respondents take back their free text also if they were removed meanwhile. A former
+        // facilitator's may be part of a result.
         let is_respondent = self
             .control
             .members

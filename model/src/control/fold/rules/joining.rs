@@ -1,7 +1,8 @@
 //! Rules for founding a workspace, for invitations, joining and the way to sync.
 //!
-//! An admission counts if its author has the right to invite that person, even with an invitation that is withdrawn, used
-//! or expired: they could as well have made a new one. Any member may pass on a request.
+//! An admission counts if its author has the right to invite that person, even with an invitation
+//! that is withdrawn, used or expired: they could as well have made a new one. Any member may pass
+//! on a request.
 
 use muster_base::ids::{DeviceId, EnvelopeId, InviteId, MemberId, NodeId};
 
@@ -157,7 +158,8 @@ impl PendingOperation<'_> {
         let invite = self.invite_for(*id, card.device)?.clone();
         self.check_may_decide(author, invite.member, invite.role)?;
         let claim = JoinClaim { invite: id, card, claimant: Claimant::Invited(name), proof };
-        // A guest's stand-in device must be admitted by its `recorder`, the device that holds its keys.
+        // A guest's stand-in device must be admitted by its `recorder`, the device that holds its
+        // keys.
         if card.recorder.is_some_and(|it| it != self.entry.author) {
             return Err(RejectReason::ForeignRecorder);
         }
@@ -182,8 +184,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Returns whether `member` concurrently became a facilitator or owner. A facilitator could otherwise gain that role,
-    /// with a backdated device for a former guest.
+    /// Returns whether `member` concurrently became a facilitator or owner. A facilitator could
+    /// otherwise gain that role, with a backdated device for a former guest.
     fn misses_promotion_of(&self, member: MemberId) -> bool {
         self.context.revocations.iter().any(|(id, it)| {
             let RevocationKind::Role(of, role) = it.kind else { return false };
@@ -195,8 +197,8 @@ impl PendingOperation<'_> {
         let admission = self.authored_by(author.member);
         let was_decided = self.control.requests.remove(&card.device).is_some();
         if let Some(invite) = self.control.invites.get_mut(&id) {
-            // The admission counts although the invitation was revoked or used. Facilitators are warned, unless one
-            // accepted a request knowing that.
+            // The admission counts although the invitation was revoked or used. Facilitators are
+            // warned, unless one accepted a request knowing that.
             let mut earlier = invite
                 .joined
                 .iter()
@@ -223,7 +225,8 @@ impl PendingOperation<'_> {
         let mark = self.control.mark_for(member, card, inviter, self.timestamp());
         let folded = self.control.members.get_mut(&member).ok_or(RejectReason::NoSuchMember)?;
         folded.devices.push(card.clone());
-        // A guest who gets a real device of their own is no longer a guest. That voids concurrent admissions by facilitators.
+        // A guest who gets a real device of their own is no longer a guest. That voids concurrent
+        // admissions by facilitators.
         if folded.guest && card.recorder.is_none() {
             folded.guest = false;
             self.control.rights_changes.insert(self.id, true);
@@ -298,11 +301,12 @@ impl PendingOperation<'_> {
         if is_proven { Ok(()) } else { Err(RejectReason::NoProof) }
     }
 
-    /// Checks that `author` may create an invitation, or admit or refuse a device with it. `member` is set if the
-    /// invitation is for a further device of that member.
+    /// Checks that `author` may create an invitation, or admit or refuse a device with it. `member`
+    /// is set if the invitation is for a further device of that member.
     ///
     /// - Owners may decide on all invitations.
-    /// - Facilitators may decide on new respondents and observers, and on devices for guests with these roles.
+    /// - Facilitators may decide on new respondents and observers, and on devices for guests with
+    ///   these roles.
     /// - All members may decide on their own further devices.
     fn check_may_decide(
         &self,

@@ -33,7 +33,8 @@ impl PendingOperation<'_> {
                 .any(|(id, it)| it.kind.applies_to(device, member) && self.is_concurrent_with(id))
     }
 
-    /// Returns whether an owner may accept this operation: it runs a review, invites a respondent or adds a guest.
+    /// Returns whether an owner may accept this operation: it runs a review, invites a respondent
+    /// or adds a guest.
     pub(super) fn is_work(&self) -> bool {
         let op = &self.entry.body.op;
         let suits_guest = |role: Role, member: Option<MemberId>| {

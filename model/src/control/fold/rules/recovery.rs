@@ -9,7 +9,8 @@ use crate::control::{
 };
 
 impl PendingOperation<'_> {
-    /// Replaces the recovery code. Of two concurrent replacements, the last in the order of the history takes effect.
+    /// Replaces the recovery code. Of two concurrent replacements, the last in the order of the
+    /// history takes effect.
     pub(super) fn replace_recovery(
         &mut self,
         author: OperationAuthor,
@@ -24,12 +25,14 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Admits a device that presents the recovery code, and makes its member an owner. A new device becomes one of
-    /// `owner`, and is marked. Each device can do this only once. If `owner` is the id that the device would give a new
-    /// member, it *takes over* as a new owner, who has the name on the card.
+    /// Admits a device that presents the recovery code, and makes its member an owner. A new device
+    /// becomes one of `owner`, and is marked. Each device can do this only once. If `owner` is the
+    /// id that the device would give a new member, it *takes over* as a new owner, who has the name
+    /// on the card.
     ///
-    /// The author needs no role, and needn't be a member. The valid code is the latest one that the author had seen. If
-    /// it was replaced concurrently, the recovery has no effect (see `recoveries`).
+    /// The author needs no role, and needn't be a member. The valid code is the latest one that the
+    /// author had seen. If it was replaced concurrently, the recovery has no effect (see
+    /// `recoveries`).
     pub(super) fn apply_recovery(
         &mut self,
         card: &DeviceCard,
@@ -41,7 +44,8 @@ impl PendingOperation<'_> {
         let code =
             codes.find(|it| self.follows_from(self.id, it.op)).ok_or(RejectReason::NoProof)?;
         let reason = MarkReason::Restored(code.holder);
-        // The claim is verified like that of a ticket, with the code's key in place of the invitation's.
+        // The claim is verified like that of a ticket, with the code's key in place of the
+        // invitation's.
         let code = InviteId::from_bytes(*code.card.device.as_bytes());
         if self.control.former.contains_key(&card.device) {
             return Err(RejectReason::DeviceRevoked);

@@ -1,6 +1,7 @@
 //! Rules for assessments, reviews, lane keys and submissions.
 //!
-//! In the code, `past.includes(a, b)` means that the author of operation `a` had seen `b`, or that both are the same.
+//! In the code, `past.includes(a, b)` means that the author of operation `a` had seen `b`, or that
+//! both are the same.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -91,7 +92,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Returns the position for a new review that took place on `day`, and moves the reviews after it up by one.
+    /// Returns the position for a new review that took place on `day`, and moves the reviews after
+    /// it up by one.
     fn insert_ordinal(&mut self, day: Option<Date>) -> usize {
         let is_later = |review: &FoldedReview| {
             day.is_some_and(|day| review.date.map_or(review.opened.date(), |it| it.day) > day)
@@ -128,15 +130,17 @@ impl PendingOperation<'_> {
 
     /// Announces a new key for a lane, or publishes a key that was announced before.
     ///
-    /// Only the lane's own member may announce a key, but any member may publish it: `open` is the key itself, for all members.
+    /// Only the lane's own member may announce a key, but any member may publish it: `open` is the
+    /// key itself, for all members.
     pub(super) fn apply_lane_key(&mut self, author: OperationAuthor) -> Result<(), RejectReason> {
         let ControlOp::LaneKey { review, member, key, open } = &self.entry.body.op else {
             return Ok(());
         };
         let id = *review;
         let may_answer = self.check_can_answer(*member);
-        // A new key is refused only if its author knew of the closing. A concurrent one is accepted: it changes nothing
-        // that counts, and other devices need it to read the member's late answers.
+        // A new key is refused only if its author knew of the closing. A concurrent one is
+        // accepted: it changes nothing that counts, and other devices need it to read the member's
+        // late answers.
         let follows_closing = self.knows_closing(id);
         let review = self.folded_review(id)?;
         let is_announced = review.lanes.get(member).is_some_and(|it| it.keys.contains(key));
@@ -158,8 +162,8 @@ impl PendingOperation<'_> {
         }
         lane.published_keys.extend(*open);
         if !is_announced && self.control.is_removed(*member) {
-            // The removal cleared the member's assignments, because no lane key was known then. This key shows that the
-            // member had begun to answer.
+            // The removal cleared the member's assignments, because no lane key was known then.
+            // This key shows that the member had begun to answer.
             self.restore_assignments(*member, vec![id]);
         }
         Ok(())
@@ -191,7 +195,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Announces the key and records the submission that an invited device signed before its admission.
+    /// Announces the key and records the submission that an invited device signed before its
+    /// admission.
     pub(super) fn deliver_reply(&mut self, author: OperationAuthor) -> Result<(), RejectReason> {
         let ControlOp::DeliverReply { invite, card, claim, proof } = &self.entry.body.op else {
             return Ok(());
@@ -243,7 +248,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Returns the review called `id`. An operation whose author knew that it was removed changes nothing in it.
+    /// Returns the review called `id`. An operation whose author knew that it was removed changes
+    /// nothing in it.
     pub(super) fn review(&mut self, id: ReviewId) -> Result<&mut FoldedReview, RejectReason> {
         let removal = self.control.reviews.get(&id).and_then(|it| it.removed.as_ref());
         if removal.is_some_and(|it| self.follows_from(self.id, it.op)) {

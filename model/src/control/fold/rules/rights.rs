@@ -1,11 +1,13 @@
 //! Roles, removals and revoked devices.
 //!
-//! A removal, a revoked device or a change of role is a *revocation*. It also voids concurrent operations of its
-//! target, so it must be known before the history is read. The history is therefore read repeatedly, and each reading
-//! applies the revocations found in the previous one (see [`revocations`](crate::control::fold::revocations)).
+//! A removal, a revoked device or a change of role is a *revocation*. It also voids concurrent
+//! operations of its target, so it must be known before the history is read. The history is
+//! therefore read repeatedly, and each reading applies the revocations found in the previous one
+//! (see [`revocations`](crate::control::fold::revocations)).
 //!
-//! A reading that meets a valid revocation for the first time only records it for the next reading, and rejects it as
-//! [`RejectReason::Circular`]. That reason remains in the final log only if the readings never settle.
+//! A reading that meets a valid revocation for the first time only records it for the next reading,
+//! and rejects it as [`RejectReason::Circular`]. That reason remains in the final log only if the
+//! readings never settle.
 
 use std::collections::BTreeSet;
 
@@ -34,8 +36,8 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Changes a member's role. Of concurrent changes for the same member, the one by the most senior author takes
-    /// effect.
+    /// Changes a member's role. Of concurrent changes for the same member, the one by the most
+    /// senior author takes effect.
     pub(super) fn set_role(
         &mut self,
         author: OperationAuthor,
@@ -75,8 +77,8 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Removes a member. Owners may remove any member, others only themselves. The member stays if one of their devices
-    /// does (see `is_removed_with`).
+    /// Removes a member. Owners may remove any member, others only themselves. The member stays if
+    /// one of their devices does (see `is_removed_with`).
     pub(super) fn apply_removal(
         &mut self,
         author: OperationAuthor,
@@ -91,8 +93,8 @@ impl PendingOperation<'_> {
             return Err(RejectReason::AlreadyRemoved);
         }
         let devices: Vec<DeviceCard> = target.devices.clone();
-        // A facilitator removes a guest by signing with the guest's keys. The facilitator is then recorded as the
-        // author.
+        // A facilitator removes a guest by signing with the guest's keys. The facilitator is then
+        // recorded as the author.
         let recorder = self.control.recorder_of(&self.entry.author);
         self.record_revocation(RevocationKind::Remove(member))?;
         for card in devices {
@@ -101,7 +103,8 @@ impl PendingOperation<'_> {
             }
         }
         for cutoff in cutoffs {
-            // If another operation had removed the device already, this cutoff applies in addition to the earlier one.
+            // If another operation had removed the device already, this cutoff applies in addition
+            // to the earlier one.
             if let Some(former) = self.control.former.get_mut(&cutoff.device)
                 && former.member == member
                 && former.removal_op != self.id
@@ -153,7 +156,8 @@ impl PendingOperation<'_> {
         if is_unaware { Err(RejectReason::MemberRemoved) } else { Ok(()) }
     }
 
-    /// Records the revocation for the next reading of the history. Refuses it unless it is applied in this one already.
+    /// Records the revocation for the next reading of the history. Refuses it unless it is applied
+    /// in this one already.
     fn record_revocation(&mut self, kind: RevocationKind) -> Result<(), RejectReason> {
         let rank = self.author_rank().ok_or(RejectReason::NotMember)?;
         self.effective_revocations.insert(self.id, Revocation { kind, rank });
@@ -205,14 +209,16 @@ impl PendingOperation<'_> {
         self.revoke_invites(|it| made_there.contains(&it.id));
     }
 
-    /// Revokes the invitations that `is_selected` selects, and drops the requests that may no longer wait.
+    /// Revokes the invitations that `is_selected` selects, and drops the requests that may no
+    /// longer wait.
     pub(super) fn revoke_invites(&mut self, is_selected: impl Fn(&Invite) -> bool) {
         let id = self.id;
         let past = self.context.past;
         for invite in self.control.invites.values_mut().filter(|it| is_selected(it)) {
             invite.revoked = true;
             self.control.revoked_by.entry(invite.id).or_insert(id);
-            // A device joined with the invitation, and the author of this operation didn't know that.
+            // A device joined with the invitation, and the author of this operation didn't know
+            // that.
             invite.exceeded |= invite.joined.iter().any(|(_, it)| !past.includes(id, it.op));
         }
         let mut requests = std::mem::take(&mut self.control.requests);
@@ -240,7 +246,8 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Restores the assignments in `reviews` that `member` had before the removal, and their excluded answers.
+    /// Restores the assignments in `reviews` that `member` had before the removal, and their
+    /// excluded answers.
     pub(super) fn restore_assignments(&mut self, member: MemberId, reviews: Vec<ReviewId>) {
         for review in reviews {
             self.end_exclusion(review, member);

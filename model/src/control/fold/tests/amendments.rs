@@ -1,4 +1,5 @@
-//! Tests of amendments, and of the names that a closed review keeps. [`Story`] explains the scripts.
+//! Tests of amendments, and of the names that a closed review keeps. [`Story`] explains the
+//! scripts.
 
 use super::*;
 use crate::control::{
@@ -6,7 +7,8 @@ use crate::control::{
     fold::{FoldedReview, RejectReason},
 };
 
-/// Ana founds, Fay facilitates, Ben and Cleo answer. Fay reveals `r` without having seen Ben's submission `sb`.
+/// Ana founds, Fay facilitates, Ben and Cleo answer. Fay reveals `r` without having seen Ben's
+/// submission `sb`.
 const REVEALED: &str = "
     g ana founds Acme
     tf ana invites f facilitator

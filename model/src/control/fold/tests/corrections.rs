@@ -1,7 +1,8 @@
-//! Tests of corrected names and due dates, and of removed reviews: also without permission, and concurrently.
+//! Tests of corrected names and due dates, and of removed reviews: also without permission, and
+//! concurrently.
 //!
-//! [`Story`] explains the scripts. A line of them is `r4 ben renames device ben Laptop`: the operation `r4`, by which Ben
-//! calls his device “Laptop”.
+//! [`Story`] explains the scripts. A line of them is `r4 ben renames device ben Laptop`: the
+//! operation `r4`, by which Ben calls his device “Laptop”.
 
 use super::*;
 use crate::control::fold::FoldedReview;

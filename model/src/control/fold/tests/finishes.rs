@@ -1,7 +1,7 @@
 //! Tests of finishing a review: what it fixes, and which concurrent operations count.
 //!
-//! [`Story`] explains the scripts. A line of them is `v fay @120 reveals r ben=b`: the operation `v`, by which Fay reveals
-//! the review `r` on day 120, with the edit `b` of Ben.
+//! [`Story`] explains the scripts. A line of them is `v fay @120 reveals r ben=b`: the operation
+//! `v`, by which Fay reveals the review `r` on day 120, with the edit `b` of Ben.
 
 use super::*;
 

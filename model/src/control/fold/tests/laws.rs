@@ -1,7 +1,7 @@
 //! Properties of every history, however concurrent or malicious.
 //!
-//! [`Story`] explains the scripts. A line of them is `n3 fay <n1,n2 submits n2 n1`: the operation `n3` by Fay, who had seen
-//! `n1` and `n2`.
+//! [`Story`] explains the scripts. A line of them is `n3 fay <n1,n2 submits n2 n1`: the operation
+//! `n3` by Fay, who had seen `n1` and `n2`.
 
 use proptest::{prelude::*, sample::Index};
 
@@ -32,7 +32,8 @@ fn operations() -> impl Strategy<Value = Vec<RandomOperation>> {
     prop::collection::vec(operation, 1..40)
 }
 
-/// Writes a random history. Most of its operations are allowed, so that concurrent ones affect each other.
+/// Writes a random history. Most of its operations are allowed, so that concurrent ones affect each
+/// other.
 fn random_history(operations: &[RandomOperation]) -> Story {
     let mut lines = vec!["g ana founds Acme".to_owned()];
     for (who, parents, verb, one, two) in operations {
@@ -104,7 +105,8 @@ fn plausible_history(operations: &[RandomOperation]) -> Story {
     story
 }
 
-/// Folds like [`fold_history`], but looks for the next operation among all of them at each step. Only the rules are shared.
+/// Folds like [`fold_history`], but looks for the next operation among all of them at each step.
+/// Only the rules are shared.
 fn fold_slowly(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> ControlState {
     let past = CausalIndex::new(entries);
     let mut revocations = Revocations::initial(entries);

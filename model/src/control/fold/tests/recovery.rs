@@ -1,4 +1,5 @@
-//! Tests of replaced recovery codes and marked devices. [`Story`] explains the scripts, and `rights` the team.
+//! Tests of replaced recovery codes and marked devices. [`Story`] explains the scripts, and
+//! `rights` the team.
 
 use expect_test::expect;
 

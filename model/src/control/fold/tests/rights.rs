@@ -1,16 +1,17 @@
 //! Tests of changed roles, removed members, lost devices and recovery codes.
 //!
-//! [`Story`] explains the scripts. A line of them is `rm ana <s1 removes ben`: the operation `rm`, by which Ana removes
-//! Ben. She had seen `s1` and all before it.
+//! [`Story`] explains the scripts. A line of them is `rm ana <s1 removes ben`: the operation `rm`,
+//! by which Ana removes Ben. She had seen `s1` and all before it.
 //!
-//! `c bo keeps fay e` accepts late work: Fay's operation `e` counts, although her removal hadn't seen it.
-//! A member who joined earlier is more *senior*.
+//! `c bo keeps fay e` accepts late work: Fay's operation `e` counts, although her removal hadn't
+//! seen it. A member who joined earlier is more *senior*.
 
 use expect_test::{Expect, expect};
 
 use super::*;
 
-/// Ana, Bo and Cy are owners, in order of seniority. Fay is a facilitator; Ben and Dot are respondents.
+/// Ana, Bo and Cy are owners, in order of seniority. Fay is a facilitator; Ben and Dot are
+/// respondents.
 pub(super) const TEAM: &str = "
     g ana founds Acme
     to ana invites o owner
@@ -126,7 +127,8 @@ fn a_removed_member_stays_assigned_if_their_concurrent_answers_are_accepted() {
     );
 }
 
-/// Fay runs a review, lets Eve in, and closes it; `rm` stands for a revocation by Ana, who had seen none of it.
+/// Fay runs a review, lets Eve in, and closes it; `rm` stands for a revocation by Ana, who had seen
+/// none of it.
 const UNSEEN_REVIEW: &str = "
     x fay begins Programme
     t fay invites t respondent
@@ -261,7 +263,8 @@ fn of_two_owners_who_remove_each_other_the_senior_stays() {
     );
 }
 
-/// No two of them are mutual, so seniority decides nothing. A device keeps to one side (see `disputes`).
+/// No two of them are mutual, so seniority decides nothing. A device keeps to one side (see
+/// `disputes`).
 #[test]
 fn a_ring_of_removals_has_no_effect() {
     check(

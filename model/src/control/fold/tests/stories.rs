@@ -1,7 +1,7 @@
 //! Tests of common histories of a workspace.
 //!
-//! [`Story`] explains the scripts. A line of them is `t2 ana invites c respondent`: the operation `t2`, by which Ana
-//! makes the invitation `c` for a respondent.
+//! [`Story`] explains the scripts. A line of them is `t2 ana invites c respondent`: the operation
+//! `t2`, by which Ana makes the invitation `c` for a respondent.
 
 use expect_test::{Expect, expect};
 

@@ -1,7 +1,8 @@
 //! Tests of the answers that count when a member has several devices.
 //!
-//! [`Story`] explains the scripts. A line of them is `s1 ben <p submits r laptop`: the operation `s1`, by which Ben submits
-//! the edit `laptop` to the review `r`. `adds` is a submission that keeps those of the member's other devices.
+//! [`Story`] explains the scripts. A line of them is `s1 ben <p submits r laptop`: the operation
+//! `s1`, by which Ben submits the edit `laptop` to the review `r`. `adds` is a submission that
+//! keeps those of the member's other devices.
 
 use super::*;
 use crate::control::ReviewAlarm;

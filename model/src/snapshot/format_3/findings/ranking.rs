@@ -1,6 +1,7 @@
 //! The order and severity that format 3 gave to gaps.
 //!
-//! It didn't store the findings that it suggested, so these rules decide which findings its reviews have. They never change.
+//! It didn't store the findings that it suggested, so these rules decide which findings its reviews
+//! have. They never change.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -9,8 +10,9 @@ use muster_scoring::{advice::QuestionStanding, answer::judgement::Severity, fram
 
 use crate::snapshot::Review;
 
-/// Puts failed essentials first, and then the questions of earlier maturity levels. The others go by distance to their
-/// goal, by weight, by the lowest answer, by the weakest dimension, and as in the framework.
+/// Puts failed essentials first, and then the questions of earlier maturity levels. The others go
+/// by distance to their goal, by weight, by the lowest answer, by the weakest dimension, and as in
+/// the framework.
 pub(super) fn sort(framework: &Framework, standings: &mut [QuestionStanding<'_>]) {
     let positions: BTreeMap<_, usize> =
         framework.questions().into_iter().map(|it| &it.id).zip(0..).collect();
@@ -34,7 +36,8 @@ pub(super) fn sort(framework: &Framework, standings: &mut [QuestionStanding<'_>]
 }
 
 impl Review {
-    /// Returns the severity that format 3 suggested. Only a failed essential or check was more than medium.
+    /// Returns the severity that format 3 suggested. Only a failed essential or check was more than
+    /// medium.
     pub(super) fn suggested_severity(&self, standing: &QuestionStanding<'_>) -> Severity {
         let (reached, _) = standing.position();
         let severity = match (standing.is_urgent(), reached, standing.distance()) {

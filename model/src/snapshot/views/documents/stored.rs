@@ -1,8 +1,10 @@
 //! Documents that are on disk in Automerge's format, and in memory only while they are needed.
 //!
-//! Only a *complete* document is stored: every change that arrived for it was applied, and none had expired.
+//! Only a *complete* document is stored: every change that arrived for it was applied, and none had
+//! expired.
 //!
-//! **Invariant:** a stored document equals the one that its changes build. If it can't be loaded, they build it again.
+//! **Invariant:** a stored document equals the one that its changes build. If it can't be loaded,
+//! they build it again.
 
 use std::{
     borrow::Cow,
@@ -107,7 +109,8 @@ impl DocumentStore {
         }
     }
 
-    /// Takes over the document `id` from `other`, which has the same control history. It is built or loaded later.
+    /// Takes over the document `id` from `other`, which has the same control history. It is built
+    /// or loaded later.
     pub(in super::super) fn copy_from(&mut self, other: &Self, id: StreamId) {
         if let Some(stored) = other.stored.get(&id) {
             self.stored.insert(id, StoredDocument::new(stored.summary.clone(), &stored.source));
@@ -124,7 +127,8 @@ impl DocumentStore {
         (document.heads() == stored.summary.heads).then_some(document)
     }
 
-    /// Returns a document for one reading. A stored one doesn't stay in memory, and the log isn't read.
+    /// Returns a document for one reading. A stored one doesn't stay in memory, and the log isn't
+    /// read.
     pub(in super::super) fn read_document(&self, id: StreamId) -> Option<Cow<'_, SharedDocument>> {
         let unloaded = self.stored.get(&id).filter(|it| it.stream.get().is_none());
         match unloaded.and_then(|it| self.load_document(id, it)) {
@@ -163,8 +167,8 @@ impl WorkspaceViews {
         found
     }
 
-    /// Lets `source` supply the document `id` in place of the sealed changes in memory. Returns `false`, and changes
-    /// nothing, if it was built under other rights than the current ones.
+    /// Lets `source` supply the document `id` in place of the sealed changes in memory. Returns
+    /// `false`, and changes nothing, if it was built under other rights than the current ones.
     pub fn use_stored(
         &mut self,
         id: StreamId,

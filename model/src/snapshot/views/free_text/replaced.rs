@@ -1,10 +1,11 @@
 //! Tells the free text that a respondent has replaced from the free text that a review needs.
 //!
-//! Two decisions rest on this: which texts their author's device erases after a later Send, and which erasures a backup
-//! follows without asking. Both concern only texts that one device wrote for its user's answers, as a respondent.
+//! Two decisions rest on this: which texts their author's device erases after a later Send, and
+//! which erasures a backup follows without asking. Both concern only texts that one device wrote
+//! for its user's answers, as a respondent.
 //!
-//! **Invariant:** a text that is part of a pinned answer, or of one that any finish lists, is never reported as replaced.
-//! Earlier finishes matter, because a correction can be discarded.
+//! **Invariant:** a text that is part of a pinned answer, or of one that any finish lists, is never
+//! reported as replaced. Earlier finishes matter, because a correction can be discarded.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -42,7 +43,8 @@ struct DeviceTexts<'a> {
 }
 
 impl WorkspaceViews {
-    /// Returns the texts in `review` that this device wrote and can now erase. The review must have been read.
+    /// Returns the texts in `review` that this device wrote and can now erase. The review must have
+    /// been read.
     pub fn replaced_texts(&self, review: ReviewId) -> ReplacedTexts {
         let Some(own) = DeviceTexts::new(self, review, self.device) else {
             return ReplacedTexts::default();
@@ -72,8 +74,9 @@ impl WorkspaceViews {
         }
     }
 
-    /// Returns those of `envelopes` that `device` wrote for its user's answers as a respondent, unless they are known to
-    /// count here. Each comes with its stream. All reviews must have been read.
+    /// Returns those of `envelopes` that `device` wrote for its user's answers as a respondent,
+    /// unless they are known to count here. Each comes with its stream. All reviews must have been
+    /// read.
     pub fn uncounted_texts(
         &self,
         device: DeviceId,
@@ -148,13 +151,14 @@ impl<'a> DeviceTexts<'a> {
                 .is_none_or(|it| self.lane.edits_until(question, &pinned).contains(&it))
     }
 
-    /// Returns those of `texts` that are part of an answer that counts, as far as those answers are here.
+    /// Returns those of `texts` that are part of an answer that counts, as far as those answers are
+    /// here.
     fn counted_among(&self, texts: &[(EnvelopeId, &Arc<Text>)]) -> BTreeSet<EnvelopeId> {
         let mut counted = BTreeSet::new();
         for heads in self.counted_heads().iter().filter(|it| self.lane.0.has_edits(it)) {
             let mut versions = vec![self.free_text(|_| true)];
-            // A text can claim a level that was submitted long ago, as 0.4.0 does for a changed note. It must not make
-            // the text that was submitted with this level look replaced.
+            // A text can claim a level that was submitted long ago, as 0.4.0 does for a changed
+            // note. It must not make the text that was submitted with this level look replaced.
             if self.review.is_pinned() {
                 let submitted = self.log_until_submission(heads);
                 versions.push(self.free_text(|it| submitted.contains(it)));
@@ -168,7 +172,8 @@ impl<'a> DeviceTexts<'a> {
         counted
     }
 
-    /// Returns the shown texts of the member's other devices, with those of this one for which `is_wanted` holds.
+    /// Returns the shown texts of the member's other devices, with those of this one for which
+    /// `is_wanted` holds.
     fn free_text(&self, is_wanted: impl Fn(&EnvelopeId) -> bool) -> AnswerFreeText {
         let shown = self.views.free_text.shown.texts(self.stream());
         let others = shown.iter().filter(|it| it.author != self.device);

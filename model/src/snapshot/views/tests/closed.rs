@@ -1,7 +1,7 @@
 //! Tests of closed reviews: they show what counted at the closing, whatever is written afterwards.
 //!
-//! [`Story`] explains the scripts. A line of them is `jb ben keys q ben jb openly`: the operation `jb`, by which Ben gives
-//! all members the key `jb` of his answers to the review `q`.
+//! [`Story`] explains the scripts. A line of them is `jb ben keys q ben jb openly`: the operation
+//! `jb`, by which Ben gives all members the key `jb` of his answers to the review `q`.
 
 use muster_scoring::answer::setting::Setting;
 
@@ -11,7 +11,8 @@ use crate::{
     snapshot::{decisions::AgreementStatus, signing::SignOffProgress},
 };
 
-/// Checks that all members signed the closed review, and describes all that must stay the same in it.
+/// Checks that all members signed the closed review, and describes all that must stay the same in
+/// it.
 fn closed_review_text(world: &World, who: &str) -> String {
     let shown = world.views(who).snapshot(&has_every_key);
     let review = &shown.reviews[&review_id("r")];

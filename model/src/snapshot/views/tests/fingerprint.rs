@@ -1,4 +1,5 @@
-//! The fingerprint of fixed inputs. Devices with different versions compare it, so it must never change.
+//! The fingerprint of fixed inputs. Devices with different versions compare it, so it must never
+//! change.
 
 use expect_test::expect;
 use muster_scoring::answer::setting::{

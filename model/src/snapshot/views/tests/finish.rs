@@ -1,4 +1,5 @@
-//! Tests of the cautions before a review is finished. [`World::answers`] and [`Story`] explain the scripts.
+//! Tests of the cautions before a review is finished. [`World::answers`] and [`Story`] explain the
+//! scripts.
 
 use super::{sign_off::revealed_world, *};
 use crate::{

@@ -1,7 +1,7 @@
 //! Properties of the snapshot: it does not depend on the order in which envelopes arrive.
 //!
-//! [`Story`] explains the scripts. A line of them is `b2 ben admits ben2 own`: the operation `b2`, by which Ben admits his
-//! second device with the invitation `own`.
+//! [`Story`] explains the scripts. A line of them is `b2 ben admits ben2 own`: the operation `b2`,
+//! by which Ben admits his second device with the invitation `own`.
 
 use proptest::{prelude::*, sample::Index};
 
@@ -95,7 +95,8 @@ fn incoming(world: &World) -> Vec<Incoming> {
     control.chain(changes).chain(texts).chain(frameworks).chain(links).collect()
 }
 
-/// A workspace in which a device is revoked, a member is removed and another loses a role, while all keep writing.
+/// A workspace in which a device is revoked, a member is removed and another loses a role, while
+/// all keep writing.
 static REVOKING: LazyLock<World> = LazyLock::new(revoking_world);
 
 fn revoking_world() -> World {
@@ -115,8 +116,9 @@ fn revoking_world() -> World {
     let phone = op("change 0");
     let cleo = op("change 1");
     let fay = op("change 2");
-    // She hadn't seen the following ones. Ben builds on an answer of his revoked phone, and Gus overwrites a
-    // decision of Fay, so these two count. The other changes of the phone, Cleo and Fay expire.
+    // She hadn't seen the following ones. Ben builds on an answer of his revoked phone, and Gus
+    // overwrites a decision of Fay, so these two count. The other changes of the phone, Cleo and
+    // Fay expire.
     world
         .answers("ben2/ben r restore=3")
         .answers("ben r joiners=1")
@@ -209,8 +211,9 @@ fn the_signed_world_has_signatures_that_differ() {
     assert_eq!(outdated.iter().filter(|it| **it).count(), 1, "{outdated:?}");
 }
 
-/// Checks that the envelopes of `world` give the same snapshot if they arrive in this `order`, and the `repeated` ones
-/// arrive twice. Intermediate snapshots are checked too, after the arrivals at the positions `snapshot_after`.
+/// Checks that the envelopes of `world` give the same snapshot if they arrive in this `order`, and
+/// the `repeated` ones arrive twice. Intermediate snapshots are checked too, after the arrivals at
+/// the positions `snapshot_after`.
 fn check_order(
     world: &World,
     order: &[usize],

@@ -28,7 +28,8 @@ impl World {
         self.write_in_dossier(who, DossierEdit::Plan { action: action_id(label), entry })
     }
 
-    /// Reports the status of an action, as members do who aren't facilitators and so have no right to plan.
+    /// Reports the status of an action, as members do who aren't facilitators and so have no right
+    /// to plan.
     pub(super) fn reports(&mut self, who: &str, label: u8, status: ActionState) -> &mut Self {
         self.write_in_dossier(who, DossierEdit::ReportStatus { action: action_id(label), status })
     }
@@ -188,7 +189,8 @@ fn the_owner_of_an_action_sets_its_status_and_nothing_else() {
     assert_eq!(status(&world), (ActionState::InProgress, 0));
     world.reports("ben", 1, done);
     assert_eq!(status(&world), (done, 0));
-    // What was reported stays when the action goes to another member. Dropping it needs the right to plan.
+    // What was reported stays when the action goes to another member. Dropping it needs the right
+    // to plan.
     world.plans("fay", 1, assign("cleo"));
     assert_eq!(status(&world), (done, 0));
     world.reports("cleo", 1, ActionState::Open);

@@ -1,7 +1,7 @@
 //! Tests of review settings, and of the reviews to which they apply.
 //!
-//! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben answers the question
-//! `restore` of the review `r` with level 3.
+//! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben
+//! answers the question `restore` of the review `r` with level 3.
 
 use expect_test::expect;
 use muster_scoring::answer::setting::{ReviewSettings, Setting, TargetLevel};
@@ -19,7 +19,8 @@ fn extended_pack() -> Framework {
     Framework::parse(text.as_bytes(), "rich.yaml").unwrap_or_else(|it| panic!("{it:?}"))
 }
 
-/// Returns the team of the other tests with that framework, and a third review `n` after the other two.
+/// Returns the team of the other tests with that framework, and a third review `n` after the other
+/// two.
 fn world() -> World {
     world_with("")
 }

@@ -1,8 +1,9 @@
 //! Tests of signatures.
 //!
-//! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben answers the question
-//! `restore` of the review `r` with level 3, and `s ben submits r later` that he submits. `later` is a
-//! placeholder there, which [`revealed_world`] replaces by the real heads of his lane.
+//! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben
+//! answers the question `restore` of the review `r` with level 3, and `s ben submits r later` that
+//! he submits. `later` is a placeholder there, which [`revealed_world`] replaces by the real heads
+//! of his lane.
 
 use expect_test::{Expect, expect};
 
@@ -12,7 +13,8 @@ use crate::{
     snapshot::signing::{MissingInput, SignOff, SignOffProgress, SignatureStatus},
 };
 
-/// Returns the team of the other tests after the reveal of `r`: Ben's 3 and Cleo's 1 count. Otto and Ana are asked to sign.
+/// Returns the team of the other tests after the reveal of `r`: Ben's 3 and Cleo's 1 count. Otto
+/// and Ana are asked to sign.
 pub(super) fn revealed_world() -> World {
     let story = format!(
         "{TEAM}
@@ -49,7 +51,8 @@ fn closed_world() -> World {
     world
 }
 
-/// Ana finishes the review. Unaware of that, Fay decides a question and finishes it too, and Otto signs her result.
+/// Ana finishes the review. Unaware of that, Fay decides a question and finishes it too, and Otto
+/// signs her result.
 pub(super) fn finished_twice() -> World {
     let mut world = revealed_world();
     let shared = world.control.len();

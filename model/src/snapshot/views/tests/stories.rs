@@ -1,8 +1,9 @@
 //! Tests of what each member is shown.
 //!
-//! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben answers the question
-//! `restore` of the review `r` with level 3, and `s ben submits r later` that he submits. `later` is a
-//! placeholder there, which [`submit`] and [`reveal`] replace by the real heads of the lane.
+//! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben
+//! answers the question `restore` of the review `r` with level 3, and `s ben submits r later` that
+//! he submits. `later` is a placeholder there, which [`submit`] and [`reveal`] replace by the real
+//! heads of the lane.
 
 use expect_test::{Expect, expect};
 

@@ -1,9 +1,11 @@
 //! Tests of the answers that count when a member has two devices.
 //!
-//! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben answers the question
-//! `restore` of the review `r` with level 3, and `ben2/ben r restore=1` that he does so on his second device.
+//! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben
+//! answers the question `restore` of the review `r` with level 3, and `ben2/ben r restore=1` that
+//! he does so on his second device.
 //!
-//! In `submits r later` and `ben=later`, `later` is a placeholder: [`submit`] and [`reveal`] put in the real heads.
+//! In `submits r later` and `ben=later`, `later` is a placeholder: [`submit`] and [`reveal`] put in
+//! the real heads.
 
 use super::*;
 use crate::control::{ReviewAlarm, op::LogCutoff};
@@ -42,7 +44,8 @@ fn reveal(world: &mut World, to: &[EditId]) {
 
 /// Returns Ben's answers that count, the alarm of his lane, and `Review::sealed`.
 ///
-/// That flag is set if answers that count are unavailable here: their key is missing, or they haven't arrived.
+/// That flag is set if answers that count are unavailable here: their key is missing, or they
+/// haven't arrived.
 fn counted(world: &World) -> (String, Option<ReviewAlarm>, bool) {
     let workspace = world.views("fay").snapshot(&has_every_key);
     let review = &workspace.reviews[&review_id("r")];

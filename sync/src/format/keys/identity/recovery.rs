@@ -1,10 +1,11 @@
-//! The recovery code: the seed of an identity that is kept on paper. A device stores it only until its user has
-//! written it down.
+//! The recovery code: the seed of an identity that is kept on paper. A device stores it only until
+//! its user has written it down.
 //!
-//! It receives keys like an owner's device, and its signature admits a device as an owner's. So the code and any copy of
-//! the workspace restore it.
+//! It receives keys like an owner's device, and its signature admits a device as an owner's. So the
+//! code and any copy of the workspace restore it.
 //!
-//! Source of the alphabet: Crockford's base32, <https://www.crockford.com/base32.html>. The checksum is our own.
+//! Source of the alphabet: Crockford's base32, <https://www.crockford.com/base32.html>. The
+//! checksum is our own.
 
 use std::fmt;
 
@@ -32,8 +33,8 @@ pub struct RecoverySecret([u8; 16]);
 /// Letters and digits in a code: 128 secret bits and 12 to check them.
 const CODE_LENGTH: usize = 28;
 
-/// Returns the base32 encoding of codes. Letters that look like others (I, L, O) or make words (U) are left out. When
-/// reading, O counts as 0, I and L as 1.
+/// Returns the base32 encoding of codes. Letters that look like others (I, L, O) or make words (U)
+/// are left out. When reading, O counts as 0, I and L as 1.
 #[expect(clippy::expect_used, reason = "the specification never changes")]
 fn code_encoding() -> Encoding {
     let mut code = Specification::new();
@@ -69,7 +70,8 @@ impl RecoverySecret {
         let lines = text.trim_start_matches('\u{feff}').lines();
         let text: Zeroizing<String> =
             Zeroizing::new(lines.filter(|it| !it.trim_start().starts_with('#')).collect());
-        // In base32 the 18 bytes take 29 characters. The last is always 0, so `to_text` leaves it out.
+        // In base32 the 18 bytes take 29 characters. The last is always 0, so `to_text` leaves it
+        // out.
         let whole = Zeroizing::new([text.as_bytes(), b"0"].concat());
         let bytes = code_encoding().decode(&whole).map(Zeroizing::new);
         let bytes = bytes.ok().ok_or(RecoveryError::NotACode)?;

@@ -1,13 +1,15 @@
-//! A device's signature over bytes outside an envelope: exported files and sign-offs. It can be checked without access
-//! to the workspace.
+//! A device's signature over bytes outside an envelope: exported files and sign-offs. It can be
+//! checked without access to the workspace.
 //!
-//! All statements share one signing context, so callers must make their bytes distinguishable from those of other uses.
+//! All statements share one signing context, so callers must make their bytes distinguishable from
+//! those of other uses.
 
 use muster_base::ids::DeviceId;
 
 use super::{Signer, is_valid_signature};
 
-/// BLAKE3 context of the signed digest; it separates statements from the signatures of envelopes and join requests.
+/// BLAKE3 context of the signed digest; it separates statements from the signatures of envelopes
+/// and join requests.
 const CONTEXT: &str = "muster statement v1";
 
 /// A statement signed by a device: it wrote these bytes.

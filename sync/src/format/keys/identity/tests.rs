@@ -188,7 +188,8 @@ fn a_short_passphrase_is_refused_and_nothing_changes() {
 fn a_crash_while_protecting_never_loses_the_key() {
     let (_folder, path) = temp_key_path();
     ann().save(&path).unwrap();
-    // A crash before the new file was renamed: the old one still opens, and the next attempt succeeds.
+    // A crash before the new file was renamed: the old one still opens, and the next attempt
+    // succeeds.
     fs::write(path.with_extension("new"), "age-encryption.org/v1\n-> scr").unwrap();
     assert_eq!(Identity::load(&path).unwrap().device_id(), ann().device_id());
     ann().set_passphrase(&path, Some(&passphrase())).unwrap();

@@ -1,4 +1,5 @@
-//! Tests of keys after removals, changes of role and forks: who receives which key, and invalid keys.
+//! Tests of keys after removals, changes of role and forks: who receives which key, and invalid
+//! keys.
 
 use super::*;
 use crate::format::envelope::EnvelopeKind;
@@ -52,7 +53,8 @@ fn a_late_removal_by_a_removed_owner_is_reported_and_can_be_repeated() {
     bo.commit_edit(Edit::Remove(x_id), NOW).unwrap();
     sync(&mut bo, &mut cleo);
 
-    // Ana removes Bo before she receives his removal of X. So that is void, and X gets her next key.
+    // Ana removes Bo before she receives his removal of X. So that is void, and X gets her next
+    // key.
     ana.commit_edit(Edit::Remove(bo_id), NOW).unwrap();
     send_records(&mut bo, &mut ana);
     ana.commit_edit(Edit::Remove(y_id), NOW).unwrap();
@@ -314,8 +316,8 @@ fn an_early_key_is_not_sealed_under_a_key_known_to_removed_members() {
         send_records(&mut x, &mut ana);
         assert!(ana.write_due_operations(NOW).unwrap(), "a key that X does not know");
         let new = control_key(&ana);
-        // Ben gets everything that Ana wrote and nothing of X. He has the new key, but the operation that makes it
-        // current waits for its parents, which X wrote.
+        // Ben gets everything that Ana wrote and nothing of X. He has the new key, but the
+        // operation that makes it current waits for its parents, which X wrote.
         let author_of = |it: &Vec<u8>| {
             crate::format::envelope::SealedEnvelope::parse(it).unwrap().header().author
         };
@@ -364,7 +366,8 @@ fn envelopes_sealed_with_an_undeclared_key_are_ignored() {
     send_records(&mut mallory, &mut ben);
     assert!(ben.state.keys.keyring.contains(&undeclared_key));
     assert_eq!(only_review(&ben.snapshot()).state, ReviewState::Open, "Ana could not read it");
-    // Ben's operations don't build on it, so that no other member waits for an operation that they can't read.
+    // Ben's operations don't build on it, so that no other member waits for an operation that they
+    // can't read.
     let rename = Edit::Rename { of: RenameTarget::Member(ben_id), to: "Benno".to_owned() };
     ben.commit_edit(rename, NOW).unwrap();
     sync(&mut ana, &mut ben);
@@ -475,7 +478,8 @@ fn answers_revealed_without_permission_are_sealed_again() {
     for it in [&mut fay, &mut ben, &mut cleo] {
         sync(&mut ana, it);
     }
-    // Fay reveals the review, and Ben's device publishes his key. But Ana had changed Fay's role before.
+    // Fay reveals the review, and Ben's device publishes his key. But Ana had changed Fay's role
+    // before.
     set_role(&mut ana, fay_id, Role::Respondent);
     fay.commit_edit(Edit::Reveal(id), NOW).unwrap();
     sync(&mut fay, &mut ben);

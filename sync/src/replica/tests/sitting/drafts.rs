@@ -263,7 +263,8 @@ impl Story {
         self.check_lead();
     }
 
-    /// Checks that Ana has all that counts or counted, that she is shown no replaced text, and that no backup asks.
+    /// Checks that Ana has all that counts or counted, that she is shown no replaced text, and that
+    /// no backup asks.
     fn check_lead(&mut self) {
         let counting = self.counting.unwrap_or(self.delivered);
         let kept: Vec<Sheet> =
@@ -293,7 +294,8 @@ impl Story {
         }
     }
 
-    /// Checks that the Sends before the one that is `counting` have left nothing but what a finish needs.
+    /// Checks that the Sends before the one that is `counting` have left nothing but what a finish
+    /// needs.
     fn check_erased(&mut self, counting: usize) {
         let finished: Vec<Sheet> = self.finishes.iter().map(|it| self.answers_of(*it)).collect();
         let needed = || finished.iter().chain(&self.sends[counting..]);
@@ -462,7 +464,8 @@ fn replaced_text_is_erased_also_in_a_review_that_has_become_unread() {
     assert!(cleo.state.views.received_texts().next().is_none(), "it isn't read again");
 }
 
-/// Writes a changed note as 0.4.0 sends it: for the same level, and with the order to erase the old one.
+/// Writes a changed note as 0.4.0 sends it: for the same level, and with the order to erase the old
+/// one.
 fn send_note_as_before(replica: &mut Replica, review: ReviewId, note: &str) {
     let member = member_id(replica);
     let views = &replica.state.views;

@@ -87,8 +87,8 @@ fn disconnect_reason(tasks: &[FileTask]) -> Option<ProtocolViolation> {
     })
 }
 
-/// Delivers messages between two sides until none is left, at most `max_messages`. Returns the number of messages, and
-/// of pieces among them.
+/// Delivers messages between two sides until none is left, at most `max_messages`. Returns the
+/// number of messages, and of pieces among them.
 fn exchange_messages(
     a: &mut WorkspaceFiles,
     b: &mut WorkspaceFiles,
@@ -200,8 +200,8 @@ proptest! {
     }
 }
 
-/// Builds a message of a dishonest peer from random numbers. Some are valid. `n` is a piece number; a high `noise`
-/// corrupts the content.
+/// Builds a message of a dishonest peer from random numbers. Some are valid. `n` is a piece number;
+/// a high `noise` corrupts the content.
 fn hostile_message(
     sealed_files: &[Vec<u8>],
     (message_kind, file_choice, n, noise): (u8, u8, u32, u8),

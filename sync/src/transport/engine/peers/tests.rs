@@ -286,7 +286,8 @@ proptest! {
     }
 }
 
-/// Returns a table whose link to Bob was displaced once a second, five times. `by` is the side that dialled.
+/// Returns a table whose link to Bob was displaced once a second, five times. `by` is the side that
+/// dialled.
 fn displaced_table(by: DialledBy) -> PeerTable {
     let mut peers = PeerTable::new(ANN, 1);
     for link in 0..5 {

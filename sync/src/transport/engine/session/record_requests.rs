@@ -1,7 +1,9 @@
-//! Receiving side of a sync session: the records to request from the peer, and received ones that aren't stored yet.
+//! Receiving side of a sync session: the records to request from the peer, and received ones that
+//! aren't stored yet.
 //!
-//! The peer *offers* ids in `Have` messages. The missing ones are queued, and requested in batches with one `Want` at a
-//! time. The peer replies with `Data` messages, the last of which is marked [`MessagePart::Last`].
+//! The peer *offers* ids in `Have` messages. The missing ones are queued, and requested in batches
+//! with one `Want` at a time. The peer replies with `Data` messages, the last of which is marked
+//! [`MessagePart::Last`].
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -16,11 +18,13 @@ use crate::{
     },
 };
 
-/// Most ids in the queue: enough for a new member after ten reviews of 50 people. The next round finds the others.
+/// Most ids in the queue: enough for a new member after ten reviews of 50 people. The next round
+/// finds the others.
 const MAX_QUEUED: usize = 1 << 19;
 /// Fewest ids in a request, if as many are missing.
 const MIN_BATCH: usize = 64;
-/// Limit of requested but undelivered ids at the end of a round. Above it they are all forgotten, to bound memory.
+/// Limit of requested but undelivered ids at the end of a round. Above it they are all forgotten,
+/// to bound memory.
 const MAX_UNDELIVERED: usize = 4096;
 
 /// Envelopes that the peer has and this replica lacks.
@@ -36,7 +40,8 @@ pub(super) struct RecordRequests {
     batch_size: usize,
     /// `true` once the batch size was adapted to the current request.
     is_adapted: bool,
-    /// Requested ids that aren't stored yet. Those that the peer never delivers stay, so that it isn't asked again.
+    /// Requested ids that aren't stored yet. Those that the peer never delivers stay, so that it
+    /// isn't asked again.
     requested: BTreeSet<EnvelopeId>,
     /// Number of records that the current request may still bring; `None` without a request.
     expected_records: Option<usize>,
@@ -56,7 +61,8 @@ impl RecordRequests {
         let is_missing = |it: &EnvelopeId| !index.knows(it);
         let old_control_len = self.control.len();
         let old_rest_len = self.rest.len();
-        // The control history gets room first, however full `rest` is. Without it, members' devices are unknown.
+        // The control history gets room first, however full `rest` is. Without it, members' devices
+        // are unknown.
         let room = MAX_QUEUED.saturating_sub(self.control.len());
         self.control.extend(control.into_iter().filter(is_missing).take(room));
         let room = MAX_QUEUED.saturating_sub(self.control.len() + self.rest.len());
@@ -67,10 +73,12 @@ impl RecordRequests {
         self.offered.extend(newly_queued.take(room));
     }
 
-    /// Returns the ids for the next request; `None` while a request is unanswered, or if there is nothing to request.
+    /// Returns the ids for the next request; `None` while a request is unanswered, or if there is
+    /// nothing to request.
     ///
-    /// The control history comes first. Other envelopes wait until `offer_part` is `Last`, which means that the peer
-    /// has sent all its offers: until then, more of the control history may be offered.
+    /// The control history comes first. Other envelopes wait until `offer_part` is `Last`, which
+    /// means that the peer has sent all its offers: until then, more of the control history may be
+    /// offered.
     pub(super) fn next_request(
         &mut self,
         index: &EnvelopeIndex,
@@ -101,9 +109,10 @@ impl RecordRequests {
 
     /// Adapts the batch size when the reply to a request begins.
     ///
-    /// Sessions with several peers may request the same envelopes at the same time. If other sessions have meanwhile
-    /// delivered over a quarter of the requested ones, this session halves its batch size and continues at a random
-    /// position of its queues, so that the sessions overlap less. Otherwise it doubles the batch size.
+    /// Sessions with several peers may request the same envelopes at the same time. If other
+    /// sessions have meanwhile delivered over a quarter of the requested ones, this session halves
+    /// its batch size and continues at a random position of its queues, so that the sessions
+    /// overlap less. Otherwise it doubles the batch size.
     pub(super) fn adapt_batch_size(&mut self, index: &EnvelopeIndex, rng: &mut SeededRng) {
         if self.is_adapted || self.expected_records.is_none() {
             return;
@@ -138,7 +147,8 @@ impl RecordRequests {
         self.count_unstored(records)
     }
 
-    /// Counts the bytes of received records until they are stored. Fails if the peer sends too much at once.
+    /// Counts the bytes of received records until they are stored. Fails if the peer sends too much
+    /// at once.
     pub(super) fn count_unstored(&mut self, records: &[Vec<u8>]) -> Result<(), ProtocolViolation> {
         self.unstored_bytes = self.unstored_bytes.saturating_add(total_length(records));
         if self.unstored_bytes > MAX_UNSTORED { Err(ProtocolViolation::Flood) } else { Ok(()) }

@@ -1,4 +1,5 @@
-//! Sending side of a sync session: records that the peer requested, and new ones that are pushed to it.
+//! Sending side of a sync session: records that the peer requested, and new ones that are pushed to
+//! it.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -72,11 +73,12 @@ impl RecordSender {
         Ok(())
     }
 
-    /// Returns the ids of the records to read and send next; `None` if there are none, a read is pending, or the window
-    /// is full.
+    /// Returns the ids of the records to read and send next; `None` if there are none, a read is
+    /// pending, or the window is full.
     ///
-    /// Envelopes to push come before requested ones. Those that the peer offered are dropped, since it has them.
-    /// `peer_offers` is `None` while the peer is still listing its offers; nothing is pushed until then.
+    /// Envelopes to push come before requested ones. Those that the peer offered are dropped, since
+    /// it has them. `peer_offers` is `None` while the peer is still listing its offers; nothing is
+    /// pushed until then.
     pub(super) fn next_read(
         &mut self,
         peer_offers: Option<&RecordRequests>,
@@ -103,10 +105,11 @@ impl RecordSender {
         Some(ids)
     }
 
-    /// Returns the messages that carry the `records` of the pending read. `state` is the state of this replica.
+    /// Returns the messages that carry the `records` of the pending read. `state` is the state of
+    /// this replica.
     ///
-    /// Only the first `looked_up` ids of that read fitted into its byte budget. The others go back to the front of
-    /// their queue.
+    /// Only the first `looked_up` ids of that read fitted into its byte budget. The others go back
+    /// to the front of their queue.
     pub(super) fn send_records(
         &mut self,
         records: Vec<Vec<u8>>,
@@ -116,7 +119,8 @@ impl RecordSender {
         let Some(PendingRead { ids, is_requested }) = self.pending_read.take() else {
             return Vec::new();
         };
-        // A read that looked up nothing counts as complete. Otherwise its ids would be queued again forever.
+        // A read that looked up nothing counts as complete. Otherwise its ids would be queued again
+        // forever.
         let looked_up = if looked_up == 0 { ids.len() } else { looked_up };
         let queue = if is_requested { &mut self.requested } else { &mut self.to_push };
         ids.into_iter().skip(looked_up).rev().for_each(|id| queue.push_front(id));
@@ -130,7 +134,8 @@ impl RecordSender {
         }
     }
 
-    /// Returns the messages that answer the peer's request. The last one is marked, even if there are no records.
+    /// Returns the messages that answer the peer's request. The last one is marked, even if there
+    /// are no records.
     fn answer_messages(&mut self, mut batches: Vec<Vec<Vec<u8>>>) -> Vec<SyncMessage> {
         let done = self.requested.is_empty();
         if done {

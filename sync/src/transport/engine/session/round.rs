@@ -1,11 +1,12 @@
 //! A round of comparison, by which two replicas find the envelopes that only one of them has.
 //!
-//! A group holds the envelopes of a device, and a bucket up to 64 of them (see [`index`](crate::format::index)). First
-//! each side sends a *summary* with a digest of every group, then the digests of the buckets in groups that differ,
-//! then its *offers*: the ids of the envelopes in buckets that differ. Finally each side says that it has received what
-//! it lacked.
+//! A group holds the envelopes of a device, and a bucket up to 64 of them (see
+//! [`index`](crate::format::index)). First each side sends a *summary* with a digest of every
+//! group, then the digests of the buckets in groups that differ, then its *offers*: the ids of the
+//! envelopes in buckets that differ. Finally each side says that it has received what it lacked.
 //!
-//! Long lists are split over several messages, each marked [`MessagePart::More`] or [`MessagePart::Last`].
+//! Long lists are split over several messages, each marked [`MessagePart::More`] or
+//! [`MessagePart::Last`].
 
 use std::collections::BTreeMap;
 
@@ -17,7 +18,8 @@ use crate::{
     transport::engine::wire::{BucketGroup, MAX_IDS, MessagePart, SyncMessage},
 };
 
-/// Most bucket digests in one message. A group is never split, so a single larger group exceeds this.
+/// Most bucket digests in one message. A group is never split, so a single larger group exceeds
+/// this.
 const MAX_DIGESTS: usize = 4096;
 /// Most bucket digests of one group: a million envelopes, more than the quota of a device allows.
 const MAX_GROUP_DIGESTS: usize = 16_384;
@@ -50,8 +52,8 @@ pub(super) struct Comparison {
 }
 
 impl SyncRound {
-    /// Returns the comparison under way. If there is none, the peer's message came out of turn, and `violation`
-    /// describes it.
+    /// Returns the comparison under way. If there is none, the peer's message came out of turn, and
+    /// `violation` describes it.
     fn comparison(
         &mut self,
         violation: &'static str,
@@ -64,8 +66,8 @@ impl SyncRound {
         }
     }
 
-    /// Handles the summary of the peer: sends the buckets of groups that differ, and all ids of groups that the peer
-    /// lacks.
+    /// Handles the summary of the peer: sends the buckets of groups that differ, and all ids of
+    /// groups that the peer lacks.
     pub(super) fn handle_summary(
         &mut self,
         index: &EnvelopeIndex,
@@ -111,8 +113,9 @@ impl SyncRound {
         comparison.buckets_part = part;
         let mut ids = Vec::new();
         for group in groups {
-            // Groups must come in ascending order, so each is listed only once. Otherwise a peer could repeat a group
-            // in a short message and make this side send its long list of ids many times.
+            // Groups must come in ascending order, so each is listed only once. Otherwise a peer
+            // could repeat a group in a short message and make this side send its long list of ids
+            // many times.
             if comparison.last_group >= Some(group.prefix) {
                 return Err(ProtocolViolation::Unexpected("disordered buckets"));
             }
@@ -128,7 +131,8 @@ impl SyncRound {
         Ok(())
     }
 
-    /// Checks that the peer may offer ids now, and notes whether this was its last offer. The caller queues the ids.
+    /// Checks that the peer may offer ids now, and notes whether this was its last offer. The
+    /// caller queues the ids.
     pub(super) fn handle_offer(&mut self, part: MessagePart) -> Result<(), ProtocolViolation> {
         let comparison = self.comparison("ids out of turn")?;
         if !comparison.has_summary || comparison.offers_part == MessagePart::Last {
@@ -163,8 +167,8 @@ impl SyncRound {
         }
     }
 
-    /// Marks this side as done, provided that the peer has sent all its offers. Returns whether it became done by this
-    /// call.
+    /// Marks this side as done, provided that the peer has sent all its offers. Returns whether it
+    /// became done by this call.
     pub(super) fn mark_done(&mut self) -> bool {
         if let Self::Comparing(comparison) = self
             && comparison.offers_part == MessagePart::Last
@@ -182,8 +186,8 @@ impl SyncRound {
     }
 }
 
-/// Offers the envelopes `ids`. The flag of each says whether it belongs to the control history. `part` is `Last` if no
-/// more follow.
+/// Offers the envelopes `ids`. The flag of each says whether it belongs to the control history.
+/// `part` is `Last` if no more follow.
 fn send_offers(ids: &[(EnvelopeId, bool)], part: MessagePart, out: &mut Vec<SessionAction>) {
     let mut messages: Vec<&[_]> = ids.chunks(MAX_IDS).collect();
     if messages.is_empty() && part == MessagePart::Last {

@@ -1,4 +1,5 @@
-//! Tests of the sync session: two replicas in memory, a connection that can be interrupted, and a simulated clock.
+//! Tests of the sync session: two replicas in memory, a connection that can be interrupted, and a
+//! simulated clock.
 
 mod hostile;
 mod mesh;
@@ -399,7 +400,8 @@ fn a_bucket_with_more_forks_than_fit_in_a_message_is_synced() {
 
 /// Generates envelopes, and which sides have them.
 fn distribution() -> impl Strategy<Value = Vec<(u8, u32, u8, u8)>> {
-    // Device, sequence number, fork, and the sides that have it: 1 for the first, 2 for the second, 3 for both.
+    // Device, sequence number, fork, and the sides that have it: 1 for the first, 2 for the second,
+    // 3 for both.
     prop::collection::vec((0..6_u8, 0..200_u32, 0..2_u8, 1..4_u8), 0..300)
 }
 

@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::format::encoding::decode_exact;
 
-/// Reason for which a device closed the connection to a peer. The order of the variants is part of the protocol.
+/// Reason for which a device closed the connection to a peer. The order of the variants is part of
+/// the protocol.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DisconnectReason {
@@ -41,7 +42,8 @@ pub enum DisconnectReason {
     NotNow,
     /// Too many join requests at the same time.
     Crowd,
-    /// The device writes an older format than the peer. It can't say so, but the peer sees it in the handshake.
+    /// The device writes an older format than the peer. It can't say so, but the peer sees it in
+    /// the handshake.
     Outdated,
 }
 

@@ -1,7 +1,8 @@
-//! Tests of which packets leave this machine. Each runs itself again in a network namespace of its own, where all
-//! packets are counted.
+//! Tests of which packets leave this machine. Each runs itself again in a network namespace of its
+//! own, where all packets are counted.
 //!
-//! Needs Linux with user namespaces, `unshare` and `ip`; where these are missing, the tests print `NOT TRIED` and pass.
+//! Needs Linux with user namespaces, `unshare` and `ip`; where these are missing, the tests print
+//! `NOT TRIED` and pass.
 
 use std::process::Command;
 
@@ -9,8 +10,8 @@ use super::*;
 
 /// Environment variable that is set for tests inside the network namespace.
 const IN_NAMESPACE: &str = "MUSTER_TEST_INSIDE_NAMESPACE";
-/// Creates an interface with a local network, and a default route that leads nowhere. Exits with `SETUP_FAILED` if that
-/// is not possible.
+/// Creates an interface with a local network, and a default route that leads nowhere. Exits with
+/// `SETUP_FAILED` if that is not possible.
 const SETUP: &str = "PATH=$PATH:/usr/sbin:/sbin
     ip link set lo up &&
     ip link add muster0 type veth peer name muster1 &&

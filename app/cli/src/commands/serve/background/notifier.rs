@@ -22,9 +22,11 @@ use tokio::time::{sleep, timeout};
 
 use crate::{session::CliSession, window::Window};
 
-/// File in the folder of a workspace with the keys of the notifications that were shown, one on each line.
+/// File in the folder of a workspace with the keys of the notifications that were shown, one on
+/// each line.
 const SHOWN_FILE: &str = "notified";
-/// Time for which a notification has to apply. After a login or a suspension, sync may settle the matter by itself.
+/// Time for which a notification has to apply. After a login or a suspension, sync may settle the
+/// matter by itself.
 const GRACE: Duration = Duration::from_secs(20);
 /// Time after which the passing of time alone leads to another look.
 const LOOK_INTERVAL: Duration = Duration::from_mins(5);
@@ -34,7 +36,8 @@ const SETTLING_TIME: Duration = Duration::from_secs(2);
 pub(super) struct Notifier<'a> {
     background: &'a BackgroundSync,
     window: &'a dyn Window,
-    /// Keys of those that this process has dealt with. A full disk may have kept them out of [`SHOWN_FILE`].
+    /// Keys of those that this process has dealt with. A full disk may have kept them out of
+    /// [`SHOWN_FILE`].
     shown: BTreeSet<String>,
 }
 
@@ -52,7 +55,8 @@ impl<'a> Notifier<'a> {
         }
     }
 
-    /// Shows notifications as they come to apply, and keeps the end of the duty in line with the due dates.
+    /// Shows notifications as they come to apply, and keeps the end of the duty in line with the
+    /// due dates.
     pub(super) async fn watch(&mut self, session: &CliSession) -> Infallible {
         let mut changes = session.node().watch_state();
         loop {

@@ -1,4 +1,5 @@
-//! Tests of the warnings: in English they equal `tests/warnings.txt`, and in German they contain no English words.
+//! Tests of the warnings: in English they equal `tests/warnings.txt`, and in German they contain no
+//! English words.
 
 use muster_base::ids::{DeviceId, EditId, EnvelopeId, KeyId};
 use muster_model::{

@@ -1,8 +1,9 @@
 //! Draws the two options of a framework import.
 //!
-//! - *Groups*: a CISO Assistant library sorts its requirements into implementation groups. The option says whether each
-//!   group also includes the requirements of the groups before it.
-//! - *Translation*: the file is either a framework of its own, or supplies the texts for a shipped framework.
+//! - *Groups*: a CISO Assistant library sorts its requirements into implementation groups. The
+//!   option says whether each group also includes the requirements of the groups before it.
+//! - *Translation*: the file is either a framework of its own, or supplies the texts for a shipped
+//!   framework.
 
 use std::sync::Arc;
 
@@ -61,7 +62,8 @@ pub(super) fn ui(
     }
 }
 
-/// Draws the choice between a new framework and a translation of another one. Returns whether it changed.
+/// Draws the choice between a new framework and a translation of another one. Returns whether it
+/// changed.
 fn draw_translation_choice(
     ui: &mut Ui,
     options: &mut ReadingOptions,
@@ -77,8 +79,8 @@ fn draw_translation_choice(
     is_changed
 }
 
-/// Draws how many imported texts match a question of the translated framework. Lists the ids of the questions that got
-/// no text, and of the texts that match no question.
+/// Draws how many imported texts match a question of the translated framework. Lists the ids of the
+/// questions that got no text, and of the texts that match no question.
 fn draw_matches(ui: &mut Ui, translation: &FrameworkWithWording) {
     text::strong(ui, &tr!("frameworks-worded", n = translation.matched));
     for line in explain::wording_gaps(translation) {

@@ -24,8 +24,8 @@ pub struct FrameworkChoice {
     pub facts: String,
     /// Whether it is a newer edition of the framework used so far.
     pub is_newer: bool,
-    /// Whether it is shown before the user asks for all: it is chosen, used so far, a newer edition, or a
-    /// common one for a first review.
+    /// Whether it is shown before the user asks for all: it is chosen, used so far, a newer
+    /// edition, or a common one for a first review.
     pub is_shortlisted: bool,
 }
 
@@ -37,7 +37,8 @@ impl FrameworkChoice {
         labels::join_filled(&[&self.facts, sentence.trim()], "\n")
     }
 
-    /// Returns the frameworks that only the workspace has, then the `available` ones. `used` is that of the last review.
+    /// Returns the frameworks that only the workspace has, then the `available` ones. `used` is
+    /// that of the last review.
     pub(super) fn all(
         workspace: &Workspace,
         available: &[Arc<Framework>],
@@ -92,7 +93,8 @@ fn is_newer_edition(framework: &Framework, used: &Framework) -> bool {
     framework.pack().id == used.pack().id && numbers(framework) > numbers(used)
 }
 
-/// Returns the origin of `framework` in words; empty for a shipped one that can't be confused with another.
+/// Returns the origin of `framework` in words; empty for a shipped one that can't be confused with
+/// another.
 fn framework_origin(
     workspace: &Workspace,
     all: &[&Arc<Framework>],

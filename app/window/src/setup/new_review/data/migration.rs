@@ -1,5 +1,5 @@
-//! Preview of migrating an assessment to another version of its framework: questions that were reworded, split, merged
-//! or removed, and the answers that are taken over.
+//! Preview of migrating an assessment to another version of its framework: questions that were
+//! reworded, split, merged or removed, and the answers that are taken over.
 
 use std::sync::Arc;
 
@@ -43,7 +43,8 @@ pub struct MigrationPreview {
     pub notes: Vec<String>,
 }
 
-/// Returns the assessments that can be migrated to `framework`: they use another version of it, and have no successor.
+/// Returns the assessments that can be migrated to `framework`: they use another version of it, and
+/// have no successor.
 ///
 /// An assessment is left out if one of its predecessors already used `framework`.
 pub fn migration_candidates<'a>(
@@ -118,7 +119,8 @@ fn describe_versions(from: &Framework, to: &Framework) -> String {
     }
 }
 
-/// Describes how old and new questions were matched, because matches by reference or text may be wrong.
+/// Describes how old and new questions were matched, because matches by reference or text may be
+/// wrong.
 ///
 /// Returns `None` if all were matched by id or by a crosswalk (a list of related questions).
 fn describe_matching(migration: &AnswerMigration) -> Option<String> {

@@ -36,7 +36,8 @@ impl QuestionSelection {
     }
 }
 
-/// Returns the number of questions that `baselines` select, in words. As on Answer, optional ones aren't counted.
+/// Returns the number of questions that `baselines` select, in words. As on Answer, optional ones
+/// aren't counted.
 pub(super) fn count_questions(
     framework: &Framework,
     settings: Option<&ReviewSettings>,

@@ -1,7 +1,7 @@
 //! Evaluation of the condition that every essential question reaches a level.
 //!
-//! A pack states it as a limit on the minimum of these questions. That minimum has no value while one of them is
-//! unrated, but another one that is too low already decides the condition.
+//! A pack states it as a limit on the minimum of these questions. That minimum has no value while
+//! one of them is unrated, but another one that is too low already decides the condition.
 
 use super::{ConditionEvaluator, EvaluatedCondition};
 use crate::{
@@ -14,7 +14,8 @@ use crate::{
 };
 
 impl ConditionEvaluator<'_> {
-    /// Evaluates `condition` if it is a lower limit on the minimum of essential questions that all apply.
+    /// Evaluates `condition` if it is a lower limit on the minimum of essential questions that all
+    /// apply.
     pub(super) fn evaluate_essentials(
         &self,
         condition: &MeasureCondition,
@@ -59,7 +60,8 @@ impl ConditionEvaluator<'_> {
         Some(evaluated.with_figures(values.into_iter().min().cloned(), Some(min.clone())))
     }
 
-    /// Names the questions that are too low, if `condition` is a lower limit on the minimum of any questions.
+    /// Names the questions that are too low, if `condition` is a lower limit on the minimum of any
+    /// questions.
     pub(super) fn questions_below_minimum(
         &self,
         condition: &MeasureCondition,

@@ -1,7 +1,7 @@
 //! Evaluation of conditions on questions: whether they are met, answered, or have recent evidence.
 //!
-//! Questions are given by their node index in the `FlatFramework`. A *blank* question has no answer that counts yet.
-//! In the names of clauses, a *record* is a dated piece of evidence.
+//! Questions are given by their node index in the `FlatFramework`. A *blank* question has no answer
+//! that counts yet. In the names of clauses, a *record* is a dated piece of evidence.
 
 use muster_base::{exact::Exact, ids::NodeId, time::Date};
 
@@ -51,9 +51,11 @@ fn question_name(flat: &FlatFramework<'_>, node_index: usize) -> String {
 }
 
 impl<'a> ConditionEvaluator<'a> {
-    /// Evaluates the condition that at least the share `min` of the questions that `filter` selects is met.
+    /// Evaluates the condition that at least the share `min` of the questions that `filter` selects
+    /// is met.
     ///
-    /// If the result depends on blank questions, it is undetermined, unless the policy `blank` counts them as unmet.
+    /// If the result depends on blank questions, it is undetermined, unless the policy `blank`
+    /// counts them as unmet.
     pub(super) fn evaluate_share(
         &self,
         filter: &InputFilter,
@@ -63,7 +65,8 @@ impl<'a> ConditionEvaluator<'a> {
         let text = ConditionText::Share { of: Box::new(filter.clone()), min: min.clone() };
         let mut met = 0;
         let mut unfulfilled = UnfulfilledQuestions::default();
-        // Number of “not applicable” questions that count as unmet, because the ladder has `na: deny`.
+        // Number of “not applicable” questions that count as unmet, because the ladder has
+        // `na: deny`.
         let mut denied = 0;
         for node in self.flat().selected_questions(filter, self.node_index) {
             match self.question_state(node) {
@@ -108,7 +111,8 @@ impl<'a> ConditionEvaluator<'a> {
         self.context.items.get(position).map(|it| &it.state)
     }
 
-    /// Evaluates the condition that all questions are met, except those whose shortfall [`may_be_unmet`] tolerates.
+    /// Evaluates the condition that all questions are met, except those whose shortfall
+    /// [`may_be_unmet`] tolerates.
     pub(super) fn evaluate_unmet_limit(&self, limit: &UnmetLimit) -> EvaluatedCondition {
         let text = ConditionText::UnmetLimit {
             max_points: limit.points_max.clone(),

@@ -1,5 +1,5 @@
-//! Tests of the sync session with a peer that violates the protocol. The header of `session.rs` has the valid order of
-//! messages.
+//! Tests of the sync session with a peer that violates the protocol. The header of `session.rs` has
+//! the valid order of messages.
 
 use super::*;
 use crate::{

@@ -1,4 +1,5 @@
-//! Tests of several replicas, with a session for each link between two of them. Messages arrive in random order.
+//! Tests of several replicas, with a session for each link between two of them. Messages arrive in
+//! random order.
 
 use std::collections::BTreeSet;
 
@@ -130,8 +131,8 @@ impl Mesh {
     }
 }
 
-/// Returns the inputs for the sessions of a replica that has new envelopes, except for the one on `source_link` that
-/// delivered them.
+/// Returns the inputs for the sessions of a replica that has new envelopes, except for the one on
+/// `source_link` that delivered them.
 fn inputs_for_others(
     links: &[Link],
     (node, source_link): (usize, usize),
@@ -176,7 +177,8 @@ fn a_new_device_with_six_peers_fetches_each_record_once() {
     mesh.connect();
     while mesh.deliver() {}
     assert!(mesh.is_converged());
-    // Sessions see only what the others have delivered. Without that, each record would arrive six times.
+    // Sessions see only what the others have delivered. Without that, each record would arrive six
+    // times.
     assert!(mesh.records < 5000, "{} records for 2000", mesh.records);
 }
 
@@ -196,8 +198,8 @@ fn random_links(node_count: usize, seed: u64) -> Vec<[usize; 2]> {
     links.into_iter().collect()
 }
 
-/// Shows that links to a few peers are enough for hundreds of devices: a change reaches all of them in a few steps,
-/// with little duplicate data.
+/// Shows that links to a few peers are enough for hundreds of devices: a change reaches all of them
+/// in a few steps, with little duplicate data.
 #[test]
 fn a_change_reaches_500_devices_in_five_steps_with_little_traffic() {
     const DEVICE_COUNT: usize = 500;

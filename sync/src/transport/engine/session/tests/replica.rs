@@ -41,7 +41,8 @@ impl Replica {
         SessionInput::RecordsRead { records, looked_up }
     }
 
-    /// Stores records. Returns the input for the session that delivered them, and the new ids for other sessions.
+    /// Stores records. Returns the input for the session that delivered them, and the new ids for
+    /// other sessions.
     pub(crate) fn store_records(&mut self, records: &[Vec<u8>]) -> (SessionInput, Vec<EnvelopeId>) {
         let mut ids = Vec::new();
         let mut new_ids = Vec::new();
