@@ -4,9 +4,13 @@
 //! directory, with the workspace and the review that the options name. Without a command, the
 //! window opens.
 //!
-//! Exit codes: 0 done · 1 failed, one sentence on standard error, nothing changed · 2 not
-//! understood · 3 a person has to decide first · 4 the change is saved, but a step that follows it
-//! failed.
+//! | Exit code | Meaning |
+//! |---|---|
+//! | 0 | done |
+//! | 1 | failed: one sentence on standard error, and nothing changed |
+//! | 2 | not understood |
+//! | 3 | a person has to decide first |
+//! | 4 | the change is saved, but a step that follows it failed |
 
 mod arguments;
 mod commands;

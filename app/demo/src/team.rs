@@ -1,10 +1,6 @@
 //! The four devices of the example, all online.
 
-use std::{
-    collections::BTreeSet,
-    path::Path,
-    time::{Duration, Instant},
-};
+use std::{collections::BTreeSet, path::Path, time::Duration};
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{setup::defaults, setup::example};
@@ -19,6 +15,7 @@ use muster_sync::{
     format::ticket::Ticket,
     node::{NodeHandle, clock, command::CommandError},
 };
+use tokio::time::{Instant, sleep};
 
 use super::{
     DemoError,
@@ -87,10 +84,11 @@ impl Team {
         let deadline = Instant::now() + SYNC_LIMIT;
         while let Some(colleague) = self.colleague_behind()? {
             if Instant::now() > deadline {
-                let [one, other] = [colleague, &self.facilitator].map(|it| it.person.name);
-                return Err(DemoError::ExchangeIncomplete(one.to_owned(), other.to_owned()));
+                let one = colleague.person.name.to_owned();
+                let other = self.facilitator.person.name.to_owned();
+                return Err(DemoError::ExchangeIncomplete(one, other));
             }
-            tokio::time::sleep(CHECK_INTERVAL).await;
+            sleep(CHECK_INTERVAL).await;
         }
         Ok(())
     }
