@@ -18,7 +18,7 @@ use crate::support::{
     window_steps::comments,
 };
 
-const VERSIONS: &[&str] = &["0.3.0", "0.4.0"];
+const VERSIONS: &[&str] = &["0.3.0", "0.4.0", "0.5.0"];
 
 /// A copy of the golden data of one version.
 struct Golden {
