@@ -66,8 +66,8 @@ replace("model/src/control/op.rs", "#[serde(skip)]\n    Newer,", "Newer,")
 replace("model/src/control/fold/rules.rs", "author.and(Err(RejectReason::Newer))", "author.map(drop)")
 insert_before(
     "sync/src/replica/write.rs",
-    "envelopes.extend(it.write_with_similar(",
-    "if matches!(first, Edit::Submit(_)) && !it.is_joining() { it.write_op(Op::Newer, now)?; }",
+    "envelopes.extend(replica.write_with_similar(",
+    "if matches!(first, Edit::Submit(_)) && !replica.is_joining() { replica.write_op(Op::Newer, now)?; }",
 )
 
 # A reworded framework.
