@@ -231,7 +231,8 @@ fn the_demo_opens_offline_at_a_question_and_invites_the_experiment() {
 #[test]
 fn a_frame_without_a_new_snapshot_makes_no_agenda() {
     let test = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3);
-    let (mut window, _) = open(online(test, |_| {}));
+    let ((mut window, _), first) = measure(|| open(online(test, |_| {})));
+    assert!(first.agendas > 0, "the sidebar counts what is left to discuss");
     for screen in [
         Screen::Answer,
         Screen::Collect,
@@ -240,8 +241,7 @@ fn a_frame_without_a_new_snapshot_makes_no_agenda() {
         Screen::Plan,
         Screen::Home,
     ] {
-        let ((), first) = measure(|| open_workspace_on(&mut window, screen));
-        assert!(screen != Screen::Answer || first.agendas > 0, "the sidebar counts what is left");
+        open_workspace_on(&mut window, screen);
         let ((), later) = measure(|| window.step());
         assert_eq!(later.agendas, 0, "{screen:?}");
     }
