@@ -54,7 +54,7 @@ impl FolderTurns {
     /// Asks for a turn in the background.
     pub(super) fn ask_for_turn(&self, urgency: Urgency) {
         self.wanted.send_modify(|wanted| {
-            *wanted = wanted.filter(|it| *it == Urgency::Now).or(Some(urgency))
+            *wanted = wanted.filter(|it| *it == Urgency::Now).or(Some(urgency));
         });
     }
 
