@@ -103,7 +103,7 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "mara",
         dimensions: &["leadership", "measurement"],
         answers: MARA_ANSWERS,
-        first_question: "leadership.ownership",
+        first_question: "leadership.budget",
     },
     DemoPerson {
         name: "Jonas Weber",
@@ -112,7 +112,7 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "jonas",
         dimensions: &["technology", "processes"],
         answers: JONAS_ANSWERS,
-        first_question: "technology.backup",
+        first_question: "technology.updates",
     },
     DemoPerson {
         name: "Priya Nair",
