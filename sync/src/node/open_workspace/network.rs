@@ -6,8 +6,11 @@ use std::{
     sync::Arc,
 };
 
-use muster_base::ids::WorkspaceId;
-use muster_model::control::Member;
+use muster_base::{ids::WorkspaceId, time::Timestamp};
+use muster_model::control::{
+    Member,
+    fold::{DeviceMark, MarkReason},
+};
 use tokio::task::{AbortHandle, JoinSet};
 
 use super::{LinkId, OpenWorkspace, RequestStamp, switches::RelayTrial};
@@ -211,13 +214,23 @@ impl OpenWorkspace {
         }
     }
 
-    /// Tells the peer table which devices the user's admission or answers wait for.
+    /// Tells the peer table which devices the user's admission or answers wait for, and which can't
+    /// call this one.
     pub(super) fn update_awaited_peers(&mut self) {
         let mut awaited = self.hosts().unwrap_or_default();
         let mut stages = self.synced.sync.deliveries.values().map(|it| it.stage);
         if stages.any(|it| !matches!(it, DeliveryStage::Delivered | DeliveryStage::InFolder)) {
             let facilitators = self.workspace.members.values().filter(|it| is_facilitator(it));
             awaited.extend(facilitators.flat_map(Member::own_devices).map(|it| it.endpoint));
+        }
+        // A restored device has admitted itself. Colleagues call it only once they have heard of it.
+        let mark = self.workspace.marks.get(&self.workspace.device);
+        if mark.is_some_and(|it| is_newly_restored(it, clock::now())) {
+            let peers = &self.synced.sync.peers;
+            let cards = self.workspace.members.values().flat_map(Member::own_devices);
+            let strangers =
+                cards.filter(|card| peers.get(&card.device).is_some_and(|it| !it.was_connected));
+            awaited.extend(strangers.map(|it| it.endpoint));
         }
         if let Some(network) = &mut self.network {
             network.peers.set_awaited(self.context.now(), awaited);
@@ -326,4 +339,11 @@ async fn forward_events(id: WorkspaceId, net: Arc<NetworkEndpoint>, context: Nod
             return;
         }
     }
+}
+
+/// Returns whether the device with `mark` was restored within the last month. Colleagues who can't
+/// be reached for longer probably sync by folder or email, and calling them often is wasted.
+fn is_newly_restored(mark: &DeviceMark, now: Timestamp) -> bool {
+    const DAYS: i64 = 30;
+    matches!(mark.reason, MarkReason::Restored(_)) && now.date() <= mark.at.date().plus_days(DAYS)
 }
