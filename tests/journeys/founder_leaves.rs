@@ -164,6 +164,23 @@ fn after_the_founder_has_left_the_successor_is_led_to_a_code_that_restores() {
 }
 
 #[test]
+fn a_founder_who_leaves_while_her_successor_is_offline_is_led_to_a_file_for_him() {
+    let team = signed_team();
+    team.shut_down_for(1);
+    let mut mara = team.start("Mara");
+    mara.click_each(&["Collect", "More for Ben", "Change role", "Make owner…", "Make owner"]);
+    mara.click_each(&["More for Mara Okonjo", "Leave"]);
+    let file = mara.save("Save a file with the latest changes…");
+    mara.click("Leave now");
+    drop(mara);
+    team.shut_down_for(1);
+    std::fs::remove_dir_all(team.data_dir("Mara")).unwrap();
+
+    team.start("Ben").drop_file(&file);
+    ben_goes_on(&team);
+}
+
+#[test]
 fn a_removed_founder_who_demotes_her_successor_changes_nothing_for_him() {
     let team = handed_over_team();
     // Mara's laptop is off, and doesn't learn of her removal.

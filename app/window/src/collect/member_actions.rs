@@ -95,7 +95,10 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let may_lack_changes = unsynced.is_some() || cautions.contains(&Caution::ChangesMissing);
     let folder_warning = open.action.folder_warning(synced);
     texts.details.extend(unsynced);
-    texts.warning = texts.warning.or_else(|| open.action.leaving_warning(synced));
+    let leaving_warning = open.action.leaving_warning(synced);
+    // If this device is never switched on again, the team would be left without an owner.
+    let needs_file = leaving_warning.is_some();
+    texts.warning = texts.warning.or(leaving_warning);
     texts.add_cautions(workspace, cautions);
     texts.details.extend(folder_warning.clone());
     let syncing = open.exchange.is_running().then_some(tr!("people-syncing-first"));
@@ -108,11 +111,19 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             if let Some(warning) = &texts.warning {
                 feedback::warning_card(ui, &warning.headline, &warning.remedy);
             }
+            if needs_file && Button::primary(tr!("collect-save-file")).ui(ui).clicked() {
+                cx.route(Route::SaveBundleFor(None));
+            }
             let sync_state = syncing.or(may_lack_changes.then_some(tr!("people-unsynced")));
             open.draw_details(ui, &texts.details, sync_state);
         });
         let why_not = request.as_ref().err().map(String::as_str).or(syncing);
-        dialog::confirm(ui, Button::primary(&texts.button).ignores_enter().why_not(why_not))
+        let button = if needs_file {
+            Button::secondary(&texts.button)
+        } else {
+            Button::primary(&texts.button).ignores_enter()
+        };
+        dialog::confirm(ui, button.why_not(why_not))
     });
     match (result, request) {
         (DialogResult::Open, _) if !has_withdrawn => cx.page_state.member_dialog = Some(open),
