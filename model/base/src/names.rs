@@ -32,6 +32,13 @@ pub fn is_same_name(one: &str, other: &str) -> bool {
     pairs.all(|(a, b)| a.eq_ignore_ascii_case(&b)) && lowercase_words(one) == lowercase_words(other)
 }
 
+/// Returns `text` without the accents on its letters: “Nunez” for “Núñez”.
+pub fn without_accents(text: &str) -> String {
+    // Only this block: in other scripts, combining marks are vowels that tell names apart.
+    let is_accent = |it: &char| ('\u{300}'..='\u{36f}').contains(it);
+    text.nfd().filter(|it| !is_accent(it)).nfc().collect()
+}
+
 fn lowercase_words(name: &str) -> Vec<String> {
     name.replace(is_invisible, "").split_whitespace().map(str::to_lowercase).collect()
 }

@@ -2,7 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::{language::COMMON_WORDS, names::is_same_name, time::Date};
+use muster_base::{
+    language::COMMON_WORDS,
+    names::{is_same_name, without_accents},
+    time::Date,
+};
 use muster_model::content::edit::Contact;
 
 use super::{TableMapping, TableReader, columns, has_word, is_one_of, words};
@@ -77,11 +81,11 @@ pub(super) fn looks_like_name(text: &str) -> bool {
         && !columns::has_heading_word(text)
 }
 
-/// Returns the words of a name, with umlauts as they are typed on a keyboard that has none.
+/// Returns the words of a name, with umlauts and accents as they are typed on a keyboard that has none.
 fn words_of_name(name: &str) -> BTreeSet<String> {
     let spell_out = |word: String| {
         let spellings = COMMON_WORDS.plain_spellings.iter();
-        spellings.fold(word, |word, (letter, plain)| word.replace(letter, plain))
+        without_accents(&spellings.fold(word, |word, (letter, plain)| word.replace(letter, plain)))
     };
     words(name).map(spell_out).collect()
 }

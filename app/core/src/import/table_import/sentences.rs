@@ -208,7 +208,12 @@ impl TableImport {
     /// Names the rows in which something is left out for one reason.
     pub(super) fn describe_skipped(&self, reason: SkipReason) -> String {
         let rows = self.reading.skipped.get(&reason).map(Vec::as_slice).unwrap_or_default();
-        tr!("tables-left-out", reason = reason_name(reason), n = rows.len(), rows = list_rows(rows))
+        tr!(
+            "tables-left-out",
+            reason = reason_name(reason),
+            n = rows.len(),
+            rows = list_rows(rows, reason)
+        )
     }
 }
 
@@ -248,8 +253,11 @@ fn reason_name(reason: SkipReason) -> &'static str {
 }
 
 /// Lists rows as ranges: `3–5, 9 (A.4.1)`.
-fn list_rows(rows: &[RowPlace]) -> String {
-    let runs = rows.chunk_by(|one, next| one.sheet == next.sheet && one.line + 1 == next.line);
+fn list_rows(rows: &[RowPlace], reason: SkipReason) -> String {
+    // A colleague who typed another name would otherwise vanish in a range.
+    let names_each = reason == SkipReason::UnknownPerson;
+    let runs = rows
+        .chunk_by(|one, next| !names_each && one.sheet == next.sheet && one.line + 1 == next.line);
     let describe = |run: &[RowPlace]| {
         let first = run.first()?;
         let last = run.last()?;

@@ -94,3 +94,17 @@ fn codes_of_answers_are_not_taken_for_the_ids_of_questions() {
         "Ben Adler: 1 ?; Eva Roth: 2 4; Tom Berg: 3 5"
     );
 }
+
+#[test]
+fn a_name_is_found_with_or_without_its_accents() {
+    for (typed, member) in [("Éva Róth", "Eva Roth"), ("Cléo Marsh", "Cleo Marsh")] {
+        let plain =
+            read("five-dimensions", &format!("Name,S1\n{member},Partial\nBen Adler,Ad hoc\n"));
+        let accented =
+            read("five-dimensions", &format!("Name,S1\n{typed},Partial\nBen Adler,Ad hoc\n"));
+        let found = |reading: &TableReading| -> Vec<_> {
+            reading.people.iter().map(|it| (it.name.clone(), it.found)).collect()
+        };
+        assert_eq!(found(&accented), found(&plain));
+    }
+}
