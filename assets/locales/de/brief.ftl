@@ -255,5 +255,5 @@ brief-in-file-target = In der Datei: { $score }, Ziel { $target }
 brief-cause-rules = Geänderte Regeln
 brief-refusal-retest = Diese Feststellung stammt aus einer Prüfung und braucht eine Nachprüfung
 brief-refusal-no-better = Die Nachprüfung ergab keine höhere Stufe, daher bleibt die Feststellung offen
-brief-conditions-changed = Die Bedingungen der Stufen haben sich seit { $last } geändert.
+brief-conditions-changed = Die Bedingungen der Stufen haben sich seit { $last } geändert; damals lautete das Ergebnis { $tier }.
 brief-unrated-beside-top = Nicht bewertet: { $names }.

@@ -255,5 +255,5 @@ brief-in-file-target = In the file: { $score }, target { $target }
 brief-cause-rules = A change in the rules
 brief-refusal-retest = This finding came from a check, so it needs a retest
 brief-refusal-no-better = The retest found no higher level, so the finding stays open
-brief-conditions-changed = The conditions of the tiers have changed since { $last }.
+brief-conditions-changed = The conditions of the tiers have changed since { $last }, which was rated { $tier }.
 brief-unrated-beside-top = Not rated: { $names }.

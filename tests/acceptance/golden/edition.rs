@@ -59,7 +59,10 @@ fn the_team_keeps_its_list_its_agreements_its_answers_and_its_trend() {
     for text in &texts {
         assert_says(
             &text.replace('\n', " "),
-            &["Held back by Emergency communication.", "have changed since Second"],
+            &[
+                "Held back by Emergency communication.",
+                "have changed since Second, which was rated Strategic.",
+            ],
         );
         assert!(["down from", "fallen", "fell"].iter().all(|it| !text.contains(it)), "{text}");
     }

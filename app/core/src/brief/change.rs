@@ -81,7 +81,7 @@ fn comparable_score<'a>(past: &'a PastResult, outcome: &ReviewOutcome) -> Option
 }
 
 /// Returns the name of a stored tier in the language of `framework`.
-fn tier_name(framework: &Framework, tier: &Tier) -> String {
+pub(super) fn tier_name(framework: &Framework, tier: &Tier) -> String {
     let ladder = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root);
     let rung = ladder.and_then(|ladder| ladder.rungs.iter().find(|it| it.id == tier.id));
     rung.map_or(tier.name.as_str(), |it| framework.localized(&it.name)).to_owned()
