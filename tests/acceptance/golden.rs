@@ -65,6 +65,19 @@ impl Golden {
     fn assert_first_review(&self, device: &Device) {
         let verified = offline(device, &["verify"]);
         assert_eq!(verified["ok"], true, "{verified}");
+        self.assert_signed_result(device, &verified);
+
+        let files = read_files(&self.ana().dir);
+        let (file, _) = files.iter().find(|(_, bytes)| bytes.starts_with(b"MUSTERFILE")).unwrap();
+        let id = file.file_name().unwrap().to_str().unwrap();
+        assert_eq!(
+            crate::collect::evidence::fetch_file(device, id).trim_ascii(),
+            b"Minutes of a test."
+        );
+    }
+
+    /// Checks all of the finished review but its file. `verified` is the output of `verify`.
+    fn assert_signed_result(&self, device: &Device, verified: &Value) {
         assert_eq!(verified["report"]["signatures"], 2, "{verified}");
         assert_eq!(verified["warnings"], json!([]));
 
@@ -76,14 +89,6 @@ impl Golden {
             ["Ana level4 named in writing", "Ben level2 Zuständigkeit offen"]
         );
         assert_eq!(comments(device), ["Ana: Ask HR first.", "Ana: Who stands in?"]);
-
-        let files = read_files(&self.ana().dir);
-        let (file, _) = files.iter().find(|(_, bytes)| bytes.starts_with(b"MUSTERFILE")).unwrap();
-        let id = file.file_name().unwrap().to_str().unwrap();
-        assert_eq!(
-            crate::collect::evidence::fetch_file(device, id).trim_ascii(),
-            b"Minutes of a test."
-        );
     }
 }
 
@@ -148,8 +153,18 @@ fn the_shared_folder_restores_the_workspace() {
 
 #[test]
 fn the_bundle_restores_the_workspace() {
-    for golden in Golden::all() {
-        golden.assert_first_review(&golden.restore("ben.muster-bundle"));
+    for (version, golden) in VERSIONS.iter().zip(Golden::all()) {
+        let device = golden.restore("ben.muster-bundle");
+        if ["0.3.0", "0.4.0"].contains(version) {
+            golden.assert_first_review(&device);
+        } else {
+            // Since 0.5.0, a respondent such as Ben doesn't hold the files of others.
+            let output = device.run(&["--offline", "verify", "--json"]).out;
+            let verified: Value = serde_json::from_str(&output).unwrap();
+            let missing = "the attached file “minutes.txt” is not on this device";
+            assert_eq!(verified["problems"], json!([missing]));
+            golden.assert_signed_result(&device, &verified);
+        }
     }
 }
 
