@@ -7,7 +7,6 @@ status-mail-overdue = war am { $day } fällig
 status-mail-due = fällig am { $day }
 status-mail-undated = noch ohne Termin
 status-mail-figure = Falls erledigt, nennen Sie bitte das Ergebnis ({ $caption }).
-status-mail-member = Erledigtes können Sie auch selbst in Muster abhaken, auf der Seite Plan.
 status-ask = Stand erfragen
 status-about = Jede Person erhält eine E-Mail mit ihren offenen Maßnahmen.
 status-workload = { $overdue ->

@@ -7,7 +7,6 @@ status-mail-overdue = was due on { $day }
 status-mail-due = due on { $day }
 status-mail-undated = no date yet
 status-mail-figure = If it's done, please include the result ({ $caption }).
-status-mail-member = You can also tick off finished work yourself in Muster, on the Plan page.
 status-ask = Ask for status
 status-about = Each person gets one email with their open actions.
 status-workload = { $overdue ->

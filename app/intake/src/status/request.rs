@@ -126,9 +126,6 @@ fn write_mail(workspace: &Workspace, request: &StatusRequest, address: &str) -> 
         paragraphs.push(lines.join("\n"));
     }
     paragraphs.push(tr!("status-mail-how").to_owned());
-    if request.sent.member.is_some_and(|it| !workspace.is_guest(it)) {
-        paragraphs.push(tr!("status-mail-member").to_owned());
-    }
     let sender = workspace.own_member().map_or("", |it| it.name.as_str());
     paragraphs.push(format!("{}\n{sender}", tr!("ask-thanks")));
     let subject = tr!("status-mail-subject", organisation = &workspace.name);
