@@ -55,7 +55,7 @@ step-why-finish = Das Ergebnis kann freigegeben werden
 step-why-sign = Sie werden gebeten, das Ergebnis freizugeben
 step-why-owners = Für offene Arbeit ist noch niemand zuständig
 step-why-tell = Noch nicht alle kennen das Ergebnis und ihre Maßnahmen
-step-why-status = Eine Maßnahme ist überfällig
+step-why-status = Geplante Arbeit ist überfällig
 step-why-share = Ergebnis und aktueller Plan können geteilt werden
 step-why-own-actions = { $n ->
     [one] Sie sind für 1 Maßnahme zuständig

@@ -55,7 +55,7 @@ step-why-finish = The result is ready to sign
 step-why-sign = You are asked to sign the result
 step-why-owners = Open work needs an owner
 step-why-tell = Not everyone has been told the result and their actions
-step-why-status = An action has missed its date
+step-why-status = Planned work is overdue
 step-why-share = The result and today's plan are ready to share
 step-why-own-actions = { $n ->
     [one] You own 1 action

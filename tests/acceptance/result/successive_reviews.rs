@@ -142,3 +142,34 @@ fn another_framework_replaces_an_untouched_first_review_and_a_new_site_does_not(
         assert_eq!(ana.snapshot().workspace.reviews.len(), reviews);
     }
 }
+
+#[test]
+fn the_review_after_an_imported_workbook_replaces_an_untouched_first_review() {
+    let (temp_dir, ana) = start_review(FRAMEWORK);
+    let table = temp_dir.path().join("last-year.csv");
+    let rows = "ID,Question,Level\nW1,Keys are withdrawn when staff leave,2\n\
+                W2,Backups are restored in a test,1\nW3,The crisis team exercises every year,4\n";
+    std::fs::write(&table, rows).unwrap();
+    ana.ok(&[
+        "review",
+        "import",
+        table.to_str().unwrap(),
+        "--date",
+        "2020-03-31",
+        "--scale",
+        "1-5",
+        "--accept",
+    ]);
+    let workspace = ana.snapshot().workspace.clone();
+    let site = workspace.reviews.values().find(|it| it.is_imported()).unwrap().assessment;
+
+    // Messages name a site by its id, which must not become the name of a new one.
+    ana.ok(&["review", "open", "Second", "--site", &site.short()]);
+    let workspace = ana.snapshot().workspace.clone();
+    assert_eq!((workspace.assessments.len(), workspace.reviews.len()), (2, 2));
+    assert!(workspace.reviews.values().all(|it| it.assessment == site));
+
+    ana.ok(&["answer", "W2", "1"]);
+    let findings = ana.ok(&["finding", "list"]);
+    assert!(findings.contains("Close the gap in “Backups are restored in a test”"), "{findings}");
+}

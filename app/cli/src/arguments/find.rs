@@ -234,6 +234,17 @@ pub(crate) fn framework_of<'a>(
     })
 }
 
+/// Returns the assessment with the id that messages print, alone or after its title.
+pub(crate) fn assessment_by_id<'a>(
+    workspace: &'a Workspace,
+    wanted: &str,
+) -> Option<&'a Assessment> {
+    workspace.assessments.values().find(|site| {
+        let id = site.id.short();
+        wanted == id || wanted.ends_with(&format!("({id})"))
+    })
+}
+
 /// Finds the given assessment, or the only one. Of an assessment that was migrated to newer
 /// framework versions, it returns the latest successor, unless the id of an earlier one is given.
 pub(crate) fn assessment<'a>(

@@ -203,7 +203,7 @@ impl Wording<'_> {
                 title = title.trim_matches(COMMON_WORDS.quotation_marks.as_slice())
             )
         } else if next_step.is_empty() {
-            tr!("plan-fix-finding", title = &title)
+            self.fix_without_advice(&title)
         } else {
             level
                 .and_then(|(question, level)| fix_title::suggest_fix(framework, question, level))
@@ -277,6 +277,16 @@ impl Wording<'_> {
             Some(_) | None => tr!("brief-falls-short").to_owned(),
         };
         tr!("brief-requirement-at", level = level, text = text)
+    }
+
+    /// Returns the title of an action for the finding called `title`, if the framework suggests none.
+    fn fix_without_advice(&self, title: &str) -> String {
+        let question = self.question.filter(|_| self.finding.title.is_empty());
+        match question.map(|it| self.framework.short_title(it)) {
+            // Muster has put a verdict before the quoted requirement, which is no part of the work.
+            Some(text) if text != title => tr!("plan-close-gap", text = text),
+            Some(_) | None => tr!("plan-fix-finding", title = title),
+        }
     }
 
     fn observation(&self) -> (String, ObservationSource) {

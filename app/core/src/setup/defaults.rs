@@ -237,10 +237,12 @@ pub fn framework_of<'a>(
 /// which has another framework. It would otherwise come back as the current review once `new` is
 /// finished.
 pub fn abandoned_review(workspace: &Workspace, new: &Review) -> Option<ReviewId> {
-    let first = workspace.reviews.values().find(|it| it.id != new.id)?;
+    // A consultant imports last year's workbook in between, and `new` continues that.
+    let mut others = workspace.reviews.values().filter(|it| it.id != new.id && !it.is_imported());
+    let (Some(first), None) = (others.next(), others.next()) else { return None };
     let is_untouched = || first.lanes.values().all(|it| it.answers.is_empty());
     let framework = |review: &Review| workspace.framework_of(review).map(|it| &it.pack().id);
-    let is_replaced = workspace.reviews.len() == 2 && framework(first) != framework(new);
+    let is_replaced = framework(first) != framework(new);
     (workspace.is_alone() && is_replaced && is_untouched() && first.state == ReviewState::Open)
         .then_some(first.id)
 }

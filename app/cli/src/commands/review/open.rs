@@ -94,9 +94,9 @@ pub(super) async fn run(
     if !workspace.is_alone() {
         out.line(labels::secrecy_means(open.secrecy))?;
     }
-    if let Some(review) =
-        defaults::abandoned_review(workspace, opened).filter(|_| args.site.is_none())
-    {
+    // A user who names a new site wants it beside the first.
+    let is_new_site = args.site.is_some() && matches!(assessment, ReviewedAssessment::New(..));
+    if !is_new_site && let Some(review) = defaults::abandoned_review(workspace, opened) {
         session.commit(workspace, &RemoveReview { review }, UserConsent::Given).await?;
         out.line("It replaces the first review, which had no answers.")?;
     }
@@ -117,7 +117,11 @@ fn find_assessment(
         .or_else(current)
         .or_else(defaults::framework)
         .ok_or(Refusal::PackNotHere)?;
-    if let Some(title) = args.site.clone().filter(|it| !workspace.has_assessment(it)) {
+    // Part of a title is a new name, such as “Hamburg” beside “Hamburg Harbour”.
+    let is_known = |site: &str| {
+        workspace.has_assessment(site) || find::assessment_by_id(workspace, site).is_some()
+    };
+    if let Some(title) = args.site.clone().filter(|it| !is_known(it)) {
         let baselines = QuestionSet::All.baselines(&framework);
         return Ok(ReviewedAssessment::New(
             CreateAssessment { framework, title, scope: String::new() },
