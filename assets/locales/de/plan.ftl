@@ -191,4 +191,4 @@ plan-delete-action = Maßnahme löschen
 plan-confirm-fixed = Bestätigen, dass „{ $title }“ behoben ist
 plan-comment-prompt = Kommentar schreiben…
 plan-fix-finding = Beheben: { $title }
-plan-close-gap = Lücke schließen bei „{ $text }“
+plan-close-gap-in = Lücke schließen bei „{ $text }“

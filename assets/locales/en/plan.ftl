@@ -191,4 +191,4 @@ plan-delete-action = Delete the action
 plan-confirm-fixed = Confirm that “{ $title }” is fixed
 plan-comment-prompt = Add a comment…
 plan-fix-finding = Fix: { $title }
-plan-close-gap = Close the gap in “{ $text }”
+plan-close-gap-in = Close the gap in “{ $text }”

@@ -284,7 +284,7 @@ impl Wording<'_> {
         let question = self.question.filter(|_| self.finding.title.is_empty());
         match question.map(|it| self.framework.short_title(it)) {
             // Muster has put a verdict before the quoted requirement, which is no part of the work.
-            Some(text) if text != title => tr!("plan-close-gap", text = text),
+            Some(text) if text != title => tr!("plan-close-gap-in", text = text),
             Some(_) | None => tr!("plan-fix-finding", title = title),
         }
     }
