@@ -440,7 +440,7 @@ else:
         check(one_updates_first, "Ben", route)
         check(newcomer, route)
     check(still_running)
-for partner, route in itertools.product(partners, (directly, by_folder)):
+for partner, route in itertools.product(partners, (directly, by_folder, by_file)):
     check(one_review, THIS, partner, route)
     check(one_review, partner, THIS, route)
 if PREVIOUS in partners:
