@@ -113,7 +113,7 @@ impl Reply {
         [statement.signature.as_slice(), &content].concat()
     }
 
-    /// Reads the output of [`Self::sign`]. Returns `None` unless the reply is complete, and one
+    /// Reads the output of `sign`. Returns `None` unless the reply is complete, and one
     /// device that holds the invitation has signed all of it.
     pub fn parse(workspace: WorkspaceId, bytes: &[u8]) -> Option<Self> {
         if bytes.len() > MAX_REPLY {
