@@ -7,7 +7,7 @@
 //!   its author.
 //! - It is made from what the readers of a file may see, so it has nothing from a review that is
 //!   still blind.
-//! - Every path is [made by Muster](paths), whatever a file or a question is called.
+//! - Every path is made by Muster, whatever a file or a question is called.
 
 mod paths;
 mod ratings;
