@@ -39,7 +39,7 @@ pub enum Stake {
     Exclusion,
     /// Changed answers contradict a check from before this review.
     EarlierCheck,
-    /// Changed answers contradict the agreement of an earlier review.
+    /// The answers contradict the agreement of an earlier review.
     EarlierAgreement,
     /// The rating is still the lead's judgement of an earlier review.
     EarlierJudgement,
@@ -59,22 +59,33 @@ impl Workspace {
     pub fn stakes<'a>(&self, review: &'a Review) -> Vec<(&'a NodeId, Stake)> {
         let mut all = review.stakes();
         for question in review.dossier.agreed.keys() {
-            if self.is_lasting_judgement(review, question)
+            if let Some(stake) = self.stake_of_lasting_agreement(review, question)
                 && all.iter().all(|&(listed, _)| listed != question)
             {
-                all.push((question, Stake::EarlierJudgement));
+                all.push((question, stake));
             }
         }
         all.sort_by_key(|(_, stake)| *stake);
         all
     }
 
-    /// Returns whether collecting has ended, and `question` is still rated by the lead's judgement
-    /// of an earlier review.
-    pub fn is_lasting_judgement(&self, review: &Review, question: &NodeId) -> bool {
-        review.state != ReviewState::Open
-            && review.earlier_agreement(question).is_some()
-            && self.is_lead_judgement(review, question)
+    /// Returns the reason to decide `question` again, if collecting has ended and it is still rated
+    /// by an earlier agreement that no answer bears out.
+    pub fn stake_of_lasting_agreement(&self, review: &Review, question: &NodeId) -> Option<Stake> {
+        review.earlier_agreement(question)?;
+        if review.state == ReviewState::Open {
+            return None;
+        }
+        if self.is_lead_judgement(review, question) {
+            return Some(Stake::EarlierJudgement);
+        }
+        // People who overrated a subject give the same answer once it is fixed. That ends no
+        // agreement, so only the group can let the rating rise.
+        let framework = self.framework_of(review)?;
+        let scale = framework.scale_of(framework.node(question)?)?;
+        let is_too_low = review.check_of(question).is_none()
+            && review.is_answered_above_earlier_agreement(scale, question);
+        is_too_low.then_some(Stake::EarlierAgreement)
     }
 }
 

@@ -234,6 +234,21 @@ impl Review {
         })
     }
 
+    /// Returns whether `question` has answers, and all of them are above the level that an earlier
+    /// review agreed on.
+    pub(crate) fn is_answered_above_earlier_agreement(
+        &self,
+        scale: &Scale,
+        question: &NodeId,
+    ) -> bool {
+        let number = |value: &AnswerValue| scale.level_number(value.option()?);
+        let last = self.earlier.ratings.get(question);
+        let agreed = last.and_then(|it| number(it.agreed.as_ref()?.agreement.value.as_ref()?));
+        let answers = self.inputs.iter().flat_map(|it| given_answers(it, question));
+        let lowest = answers.filter_map(|(_, value)| number(value)).min();
+        !self.hides_answers() && agreed.zip(lowest).is_some_and(|(agreed, lowest)| agreed < lowest)
+    }
+
     /// Returns the levels of the answers to `question` that count.
     pub fn chosen_levels(&self, question: &NodeId) -> ChosenLevels {
         let answers = self.inputs.iter().filter_map(|it| it.answers_to(question)).flatten();

@@ -92,6 +92,26 @@ fn a_guess_for_a_silent_colleague_is_no_strength_and_is_asked_about_again() {
 }
 
 #[test]
+fn an_agreement_that_the_same_answers_all_exceed_is_asked_about_again() {
+    for (levels, is_listed) in [([4, 4, 4], true), ([3, 4, 5], true), ([2, 4, 4], false)] {
+        let (_temp_dir, ana) = with_backups_at(levels);
+        ana.ok(&["agree", "T5", "2"]);
+        next_review(&ana, "H2");
+        for (name, level) in COLLEAGUES.into_iter().zip(levels) {
+            answer(&ana, DEFAULT, name, |it| level_among(it, 3, &[("T5", level)]));
+        }
+        ana.ok(&["review", "end", "--yes"]);
+        let is_pending = || ana.run(&["discuss"]).err.contains("agree T5");
+        assert_eq!(is_pending(), is_listed, "{levels:?}");
+        // It counts until the group decides otherwise.
+        assert_eq!(findings(&ana), ["T5 high open"]);
+        ana.ok(&["agree", "T5", "--kind", "left-open"]);
+        assert!(!is_pending());
+        assert_eq!(findings(&ana), ["T5 high open"]);
+    }
+}
+
+#[test]
 fn a_colleague_who_never_joined_stays_counted_after_the_signature() {
     let (_temp_dir, ana) = rated(DEFAULT, 3, &[]);
     ana.invite(&["Ben", "--dimensions", "technology"]);

@@ -71,8 +71,8 @@ pub fn agreement_state(
         _ if review.check_of(question).is_some() => AgreementState::Checked,
         [] => AgreementState::Open,
         [(agreed, _, _)] => match review.changed_since_agreement(question, agreed).len() {
-            // The lead is asked again in each review, in case somebody knows by now.
-            0 if workspace.is_lasting_judgement(review, question)
+            // It is asked again in each review, in case the facts have changed or somebody knows.
+            0 if workspace.stake_of_lasting_agreement(review, question).is_some()
                 && !review.dossier.left_standing.contains(question) =>
             {
                 AgreementState::Open

@@ -88,9 +88,13 @@ impl<'a> DisputedQuestion<'a> {
         let agreed = review.dossier.agreed.get(id).and_then(|it| it.first());
         let outcome = match (state, agreed) {
             (AgreementState::Open, None) => None,
-            // Only the judgement of an earlier review is both recorded and open.
+            // Only the agreement of an earlier review is both recorded and open.
             (AgreementState::Open, Some((agreed, ..))) => agreed.value.as_ref().map(|value| {
-                let why = labels::capitalize(discussion::describe_stake(Stake::EarlierJudgement));
+                let why = if workspace.is_lead_judgement(review, id) {
+                    labels::capitalize(discussion::describe_stake(Stake::EarlierJudgement))
+                } else {
+                    AgreementState::Carried.describe()
+                };
                 format!("{why}: {}", labels::describe_value(framework, Some(question), value))
             }),
             (AgreementState::Settled(_) | AgreementState::Carried, Some((agreed, ..))) => {
