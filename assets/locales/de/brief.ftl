@@ -209,6 +209,7 @@ brief-consequence-is = Folge: { $text }
 brief-response-is = Stellungnahme des Managements: { $text }
 brief-rated = Bewertung: { $level }.
 brief-rated-short = Bewertung: { $level }; erwartet: { $goal }.
+brief-recovered-but-open = Jetzt { $level }, aber nicht als behoben bestätigt.
 brief-refusal-no-response = Geben Sie an, warum das Risiko akzeptiert wird
 brief-refusal-planned = diese Maßnahme steht schon im Plan; eine weitere zur selben Feststellung braucht einen eigenen Titel
 brief-part-strength = eine Stärke

@@ -209,6 +209,7 @@ brief-consequence-is = Consequence: { $text }
 brief-response-is = Management's response: { $text }
 brief-rated = Rating: { $level }.
 brief-rated-short = Rating: { $level }; expected: { $goal }.
+brief-recovered-but-open = Now { $level }, but not confirmed as fixed.
 brief-refusal-no-response = Say why the risk is accepted
 brief-refusal-planned = this action is already in the plan; another one for the same finding needs its own title
 brief-part-strength = a strength

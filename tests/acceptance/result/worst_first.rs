@@ -253,6 +253,26 @@ fn a_person_s_words_take_the_place_of_an_untouched_finding() {
 }
 
 #[test]
+fn an_open_finding_beside_a_good_rating_says_that_its_fix_is_not_confirmed() {
+    let words = ["--title", "Backups were never restored"].as_slice();
+    let plan = ["action", "add", "Test a restore", "--about", "T5", "--due", "2020-06-30"];
+    for preparation in [[&["finding", "edit", "1"], words].concat(), plan.to_vec()] {
+        let (_temp_dir, ana) = rated(DEFAULT, 3, &[("T5", 2)]);
+        ana.ok(&preparation);
+        next_review(&ana, "H2");
+        for (level, has_recovered) in [(2, false), (4, true)] {
+            answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T5", level)]));
+            let report = ana.ok(&["report", "-", "--full"]);
+            let (_, sheets) = report.split_once("## Findings").unwrap();
+            for text in [page(&ana).as_str(), sheets] {
+                let is_said = text.contains("Now level 4 of 5, but not confirmed as fixed.");
+                assert_eq!(is_said, has_recovered, "{text}");
+            }
+        }
+    }
+}
+
+#[test]
 fn a_high_gap_does_not_vanish_because_no_one_rated_it_again() {
     let (_temp_dir, ana) = rated(DEFAULT, 3, &[("P4 P6 T5 T6 T8", 2), ("T7 T9", 1)]);
     next_review(&ana, "H2");

@@ -118,7 +118,14 @@ impl BriefFinding {
 
     /// Returns the observation and the rating as one paragraph.
     pub fn statement(&self) -> String {
-        join_filled(&[&self.describe_fault(), &self.rating], " ")
+        let recovery = self.describe_recovery();
+        join_filled(&[&self.describe_fault(), recovery.as_ref().unwrap_or(&self.rating)], " ")
+    }
+
+    /// Says why it is open beside a good rating; `None` if it isn't.
+    pub fn describe_recovery(&self) -> Option<String> {
+        (self.state.is_open() && self.has_recovered && !self.is_silenced)
+            .then(|| tr!("brief-recovered-but-open", level = &self.level))
     }
 
     /// Says when and why its risk was accepted; empty if it wasn't.

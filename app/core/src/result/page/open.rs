@@ -174,6 +174,15 @@ impl OpenItem {
         if finding.state.is_open() && !row.has_plan() {
             item.note_missing_plan(source, row);
         }
+        // Otherwise a severe or overdue row would contradict the rating. The other rows say it in
+        // place of their date.
+        if let Some(recovery) = finding.describe_recovery()
+            && (row.has_plan() || !row.listed.is_unworded())
+            && !row.is_reported_done()
+        {
+            item.detail = join_filled(&[&recovery, &item.detail], " ");
+            item.has_stock_detail = false;
+        }
         if finding.state == FindingState::Accepted {
             item.action = finding.describe_acceptance(today);
             item.owner.clear();
