@@ -158,6 +158,7 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             earlier,
             people,
             asked,
+            is_from_interviews,
             counts: stated,
         } => {
             let checked = [CheckMethod::Tested, CheckMethod::Document].map(|method| {
@@ -173,6 +174,7 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
                     == count(&|id| ledger.checks.get(id).is_some_and(|it| it.round < ledger.round))
                 && *people == (!ledger.is_imported).then_some(now.outcome.coverage.people)
                 && ledger.asked.is_none_or(|it| it == *asked)
+                && !(*is_from_interviews && ledger.is_imported)
                 && checkers.iter().eq((tested + documents > 0).then_some(FACILITATOR))
         }
         Statement::Judgements(n) => *n == now.judgements().len(),

@@ -28,6 +28,7 @@ brief-late-answers = Das Ergebnis enthält spätere Antworten, die letzte vom { 
 brief-prepared-by = Erstellt von
 brief-prepared-by-name = Erstellt von { $name }
 brief-basis = Selbsteinschätzung durch { $people }
+brief-basis-interviews = Interviews: { $people }
 brief-fingerprint = Fingerabdruck { $code }
 brief-level-of = Reifegrad { $n } von { $of }
 brief-marking = Vermerk

@@ -28,6 +28,7 @@ brief-late-answers = The result includes later answers, the last from { $day }.
 brief-prepared-by = Prepared by
 brief-prepared-by-name = Prepared by { $name }
 brief-basis = Self-assessment by { $people }
+brief-basis-interviews = Interviews with { $people }
 brief-fingerprint = fingerprint { $code }
 brief-level-of = level { $n } of { $of }
 brief-marking = Marking

@@ -2,11 +2,13 @@
 //! behind the ratings.
 
 use muster_scoring::{
-    answer::{Answer, judgement::CheckMethod},
+    answer::{Answer, AnswerRoute, judgement::CheckMethod},
     framework::{Framework, Node},
     score::{QuestionValue, ReviewOutcome, ScoringInputs, explanation::ValueSource},
 };
 use serde::Serialize;
+
+use super::Review;
 
 /// Tenths of the asked questions that a tier needs. The default framework asks as much of each
 /// dimension.
@@ -126,5 +128,19 @@ impl EvidenceCounts {
     /// Returns whether more than half of the ratings are mere claims.
     pub fn is_mostly_claimed(self) -> bool {
         self.claimed > self.tested + self.documents + self.supported
+    }
+}
+
+impl Review {
+    /// Returns the number of answers that were recorded in interviews, and that of all answers;
+    /// `None` without any interview.
+    pub fn count_interview_answers(&self) -> Option<(usize, usize)> {
+        let states = self.lanes.values().flat_map(|it| it.counted.values());
+        let routes: Vec<Option<AnswerRoute>> = states
+            .filter_map(|it| it.now.answer.as_ref())
+            .map(|answer| answer.recording.map(|it| it.route))
+            .collect();
+        let n = routes.iter().filter(|it| **it == Some(AnswerRoute::Interview)).count();
+        (n > 0).then_some((n, routes.len()))
     }
 }

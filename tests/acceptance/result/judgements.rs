@@ -112,6 +112,17 @@ fn an_agreement_that_the_same_answers_all_exceed_is_asked_about_again() {
 }
 
 #[test]
+fn interviews_are_not_called_a_self_assessment() {
+    let (_temp_dir, ana) = start_review(DEFAULT);
+    ana.ok(&["member", "add", "Ben", "--dimensions", "all"]);
+    ana.ok(&["answer", "T5", "2", "--for", "Ben", "--via", "interview"]);
+    ana.ok(&["review", "end", "--yes"]);
+    assert_says(&export(&ana, "md", &[]), &["Interviews with 1 "]);
+    ana.ok(&["answer", "T6", "2", "--for", "Ben", "--via", "mail"]);
+    assert_says(&export(&ana, "md", &[]), &["Self-assessment by 1 "]);
+}
+
+#[test]
 fn a_colleague_who_never_joined_stays_counted_after_the_signature() {
     let (_temp_dir, ana) = rated(DEFAULT, 3, &[]);
     ana.invite(&["Ben", "--dimensions", "technology"]);

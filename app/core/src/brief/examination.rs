@@ -173,6 +173,7 @@ pub(super) fn describe_basis(source: &BriefSource<'_>) -> Statement {
         earlier: earlier.len(),
         people: (!review.is_imported()).then_some(outcome.coverage.people),
         asked: source.workspace.count_asked(review).max(outcome.coverage.people),
+        is_from_interviews: review.count_interview_answers().is_some_and(|(n, of)| n == of),
         counts: source.now.counts(),
     }
 }

@@ -120,6 +120,8 @@ pub enum Statement {
         people: Option<usize>,
         /// Number of people who were asked, at least as many as answered.
         asked: usize,
+        /// Whether all answers were recorded in interviews.
+        is_from_interviews: bool,
         counts: QuestionCounts,
     },
     /// Number of ratings that are the lead's judgement.
@@ -240,12 +242,20 @@ impl fmt::Display for Statement {
                 tr!("brief-imported-file", file = file)
             }
             Self::Imported { file: None, .. } => tr!("brief-imported").to_owned(),
-            Self::Basis { checkers, tested, documents, earlier, people, asked, counts } => {
-                format!(
-                    "{} · {}",
-                    describe_assessors(checkers, [*tested, *documents, *earlier], *people, *asked),
-                    describe_counts(*counts)
-                )
+            Self::Basis {
+                checkers,
+                tested,
+                documents,
+                earlier,
+                people,
+                asked,
+                is_from_interviews,
+                counts,
+            } => {
+                let checks = [*tested, *documents, *earlier];
+                let assessors =
+                    describe_assessors(checkers, checks, *people, *asked, *is_from_interviews);
+                format!("{assessors} · {}", describe_counts(*counts))
             }
             Self::Judgements(n) => tr!("brief-judgements", n = *n),
             Self::RestsOnJudgements(Some(tier)) => tr!("brief-rests-on-judgement", tier = tier),
@@ -326,10 +336,14 @@ fn describe_assessors(
     [tested, documents, earlier]: [usize; 3],
     people: Option<usize>,
     asked: usize,
+    is_from_interviews: bool,
 ) -> String {
     let basis = match (checkers, people) {
         (_, None) => tr!("brief-basis-imported").to_owned(),
         ([], Some(0)) => tr!("brief-basis-no-answers").to_owned(),
+        ([], Some(n)) if is_from_interviews => {
+            tr!("brief-basis-interviews", people = count_people(n, asked))
+        }
         ([], Some(n)) => tr!("brief-basis", people = count_people(n, asked)),
         (_, Some(n)) => {
             let names: Vec<&str> = checkers.iter().map(String::as_str).collect();

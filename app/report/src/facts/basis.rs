@@ -5,7 +5,6 @@ use muster_core::text::i18n::tr;
 use muster_model::{content::retrospect::ImportedScores, snapshot::Review};
 use muster_scoring::{
     advice::QuestionStanding,
-    answer::AnswerRoute,
     framework::{AgreedAnswerRule, CombineMethod, RespondentRules},
 };
 
@@ -51,13 +50,8 @@ fn describe_combining(review: &Review, rules: &RespondentRules) -> Option<String
 }
 
 fn count_interviews(review: &Review) -> Option<String> {
-    let states = review.lanes.values().flat_map(|it| it.counted.values());
-    let routes: Vec<Option<AnswerRoute>> = states
-        .filter_map(|it| it.now.answer.as_ref())
-        .map(|answer| answer.recording.map(|it| it.route))
-        .collect();
-    let n = routes.iter().filter(|it| **it == Some(AnswerRoute::Interview)).count();
-    (n > 0).then(|| tr!("reports-from-interviews", n = n, of = routes.len()))
+    let (n, of) = review.count_interview_answers()?;
+    Some(tr!("reports-from-interviews", n = n, of = of))
 }
 
 fn count_single_answers(review: &Review, rated: &[QuestionStanding<'_>]) -> Option<String> {
