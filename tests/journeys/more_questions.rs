@@ -18,8 +18,10 @@ fn nobody_is_called_done_while_added_questions_are_open() {
     let team = team_with_answers();
     let mut mara = team.start("Mara");
     mara.sees("Done · ");
+    assert_eq!(mara.badge("Collect"), "1 of 2");
     mara.choose_in_menu("Questions for Ben", "All questions");
     mara.sees("Partly done");
+    assert_eq!(mara.badge("Collect"), "0 of 2");
     mara.sees("Remind: Ben");
     drop(mara);
     team.work_a_day();

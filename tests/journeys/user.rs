@@ -487,6 +487,12 @@ impl User {
         texts.collect::<Vec<_>>().join(" | ")
     }
 
+    /// Returns the words beside the name of `page` in the sidebar.
+    pub(super) fn badge(&self, page: &str) -> String {
+        let entry = self.window.get_by_role_and_label(Role::Tab, page);
+        entry.accesskit_node().description().unwrap_or_default()
+    }
+
     pub(super) fn workspace(&self) -> &Workspace {
         let app = self.window.state();
         app.state().workspace(app.node_state()).unwrap()

@@ -227,6 +227,21 @@ impl<'a> Roll<'a> {
         !person.is_me && person.stage.is_missing() && is_expected
     }
 
+    /// Counts the people whose part is done, out of those and the ones who are awaited.
+    pub fn count_done(&self) -> Progress {
+        let mut count = Progress::default();
+        for person in self.participants() {
+            let is_missing = person.stage.is_missing();
+            if self.awaits(&person) || (person.is_me && is_missing) {
+                count.total += 1;
+            } else if person.stage == Stage::Done || (is_missing && person.progress.answered > 0) {
+                count.answered += 1;
+                count.total += 1;
+            }
+        }
+        count
+    }
+
     /// Returns whether people can still be asked. After the end of collecting, that is shown only
     /// to those who ask.
     pub fn is_asking(&self) -> bool {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use egui::{Frame, Panel, ScrollArea, TextStyle, Ui};
 use muster_core::{
     brief::settled_tier,
+    collect::participant::Roll,
     discuss::discussion,
     navigation::{self, UserPart, screen::Screen},
     text::i18n::tr,
@@ -164,13 +165,9 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
         }
         count(own)
     } else if screen == Screen::Collect && review.state == ReviewState::Open {
-        let total = review.lanes.len() + workspace.invited_people(review).len();
-        // Nobody awaits the user's answers until the first colleague has joined.
-        let own = navigation::own_progress(workspace, review);
-        let is_answering = review.is_private && own.answered < own.total;
-        let awaited = workspace.awaited_members(review).len() + usize::from(is_answering);
-        let done = review.lanes.len().saturating_sub(awaited);
-        (!workspace.is_alone() && total > 0).then(|| tr!("shell-count", n = done, of = total))
+        let roll =
+            Roll::new(cx.synced_workspace()?, review, workspace.framework_of(review)?, cx.now);
+        count(roll.count_done()).filter(|_| !workspace.is_alone())
     } else if screen == Screen::Collect && review.can_be_amended() {
         left(review.late_submissions.len() + workspace.invited_people(review).len())
     } else if screen == Screen::Discuss && review.state == ReviewState::Revealed {
