@@ -95,6 +95,11 @@ fn the_member_list_names_those_who_lack_a_removal() {
     hand_over(&ana, &ben);
     hand_over(&ben, &ana);
     assert!(!names_ben());
+    ana.ok(&["member", "edit", "Ben", "--role", "facilitator"]);
+    assert!(!names_ben(), "a new role removes no one");
+    join_by_file(&ana, "Gil");
+    ana.ok(&["member", "remove", "Gil", "--yes"]);
+    assert!(names_ben());
 }
 
 #[test]

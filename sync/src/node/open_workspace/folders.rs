@@ -14,6 +14,7 @@ use muster_model::rights::refusal::Refusal;
 
 use super::OpenWorkspace;
 use crate::{
+    format::receipt::Holdings,
     node::{
         clock,
         command::{CommandError, FolderSummary},
@@ -346,18 +347,27 @@ impl OpenWorkspace {
         self.folders.iter().map(|it| it.sync.own_envelopes()).max().unwrap_or_default()
     }
 
-    /// Returns whether `device` is known to have the current control key, or no device or code was
-    /// ever shut out.
+    /// Returns whether `device` is known to write under a key that no removed device or replaced
+    /// recovery code has.
     pub(super) fn has_current_key(&self, device: DeviceId) -> bool {
         let control = self.replica.control();
+        let removed = control.former.values().filter(|it| it.card.recorder.is_none());
+        let replaced_codes = control.recovery_codes.iter().skip(1).map(|it| it.op);
+        let removals: BTreeSet<_> = removed.map(|it| it.removal_op).chain(replaced_codes).collect();
         let by_receipt = self.receipts.get(&device).and_then(|it| it.key);
         let by_connection = self.last_seen.get(&device).and_then(|it| it.key);
-        let has_outsiders = control.recovery_codes.len() > 1
-            || control.former.values().any(|it| it.card.recorder.is_none());
-        !has_outsiders
-            || control
-                .current_key()
-                .is_some_and(|it| [by_receipt, by_connection].contains(&Some(it)))
+        let has_key = |key| [by_receipt, by_connection].contains(&Some(key));
+        if removals.is_empty() || control.current_key().is_some_and(has_key) {
+            return true;
+        }
+        // A new role replaces the key too, but shuts no one out. The key before it is as good, if
+        // the device had the removals when it used that.
+        let later = control.log.iter().rev().take_while(|it| !removals.contains(&it.op));
+        let has_removals = |holdings: &Holdings| {
+            holdings.missing_envelopes(self.replica.index()).iter().all(|it| !removals.contains(it))
+        };
+        later.filter_map(|it| control.keys_named_by(it.op)).any(|it| has_key(it.control))
+            && self.holdings_of(device).any(has_removals)
     }
 
     pub(super) fn pending_erasures(&self) -> Vec<PendingErasure> {
