@@ -717,10 +717,11 @@ impl ResponseReader<'_> {
         let dated = ResponseOrigin { sent: origin.sent.or(saved), ..*origin };
         let mut response = self.empty_response(&dated, request, AnswerRoute::Sheet);
         // It has only the answers that Muster filled in, and no one has sent it back.
-        response.context.predates_review |= is_unsaved
+        response.context.is_unsaved_sheet = is_unsaved
             && origin.address.is_empty()
             && request.is_some()
             && self.first_day(response.review).is_some();
+        response.context.predates_review |= response.context.is_unsaved_sheet;
         response
     }
 
