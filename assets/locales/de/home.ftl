@@ -9,7 +9,7 @@ home-reading = { $n ->
 home-reading-about = Nach einem Update oder einem unerwarteten Abbruch prüft Muster alle Daten.
 home-damaged = Die Daten einer Organisation lassen sich nicht öffnen: { $why }
 home-damaged-remedy =
-    Der Ordner ist unverändert: { $path }. Um die Daten zurückzuholen, entfernen Sie ihn. Stellen Sie dann eine Sicherung wieder her, oder treten Sie mit einer neuen Einladung bei.
+    Der Ordner ist unverändert: { $path }. Starten Sie den Computer neu, damit Muster ihn reparieren kann. Hilft das nicht, entfernen Sie ihn. Stellen Sie dann eine Sicherung wieder her, oder treten Sie mit einer neuen Einladung bei.
 home-locked = Eine Organisation mit Passphrase
 home-locked-about = Der Name erscheint nach dem Entsperren. Ordner: { $folder }
 home-unlock = Entsperren

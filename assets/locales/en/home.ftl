@@ -9,7 +9,7 @@ home-reading = { $n ->
 home-reading-about = Muster checks all data after an update or an unexpected shutdown.
 home-damaged = An organisation's data can't be opened: { $why }
 home-damaged-remedy =
-    Its folder is untouched: { $path }. To get the data back, remove it, and then restore a backup or join with a new invitation.
+    Its folder is untouched: { $path }. Restart the computer, so that Muster can repair it. If that doesn't help, remove it, and then restore a backup or join with a new invitation.
 home-locked = Organisation protected by a passphrase
 home-locked-about = Its name appears once it is unlocked. Folder: { $folder }
 home-unlock = Unlock

@@ -294,8 +294,11 @@ fn check_unopened(node_state: &NodeState) -> Vec<HealthFinding> {
             good_finding("locked", text)
                 .with_remedy("Give its passphrase with `--unlock -` or `--passphrase-file FILE`")
         } else {
-            bad_finding("damaged", text)
-                .with_remedy("Join again with a new invitation. Other members have what is missing")
+            // A log is repaired only while no other process has it open.
+            bad_finding("damaged", text).with_remedy(
+                "Restart the computer, so that Muster can repair it. If that doesn't help, restore a \
+                 backup or join with a new invitation",
+            )
         });
     }
     findings
