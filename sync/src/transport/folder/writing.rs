@@ -1,8 +1,8 @@
 //! Writing a folder: what this device has to put there and when, and which files it deletes.
 //!
 //! All cleaning up works in one way. A file is *retired*, so that it no longer counts as present.
-//! Whatever only that file held is then missing and gets written again. The file is deleted once
-//! nothing is missing.
+//! Records that no other file holds are then missing, and get written again. The file is deleted
+//! once nothing is missing.
 
 use std::collections::BTreeSet;
 
