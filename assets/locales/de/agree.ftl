@@ -42,7 +42,7 @@ agree-answer = Fragen beantworten
 agree-all-settled = Es ist nichts mehr zu entscheiden.
 agree-needs-more = Ein Ergebnis gibt es erst, wenn weitere Fragen bewertet sind.
 
-agree-reason-hint = Begründung (optional, ohne Namen)
+agree-reason-hint = Begründung für den Bericht (optional, ohne Namen)
 agree-reason = Begründung
 agree-record = Vereinbaren
 agree-take-back = Vereinbarte Antwort zurücknehmen

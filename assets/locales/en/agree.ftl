@@ -42,7 +42,7 @@ agree-answer = Answer questions
 agree-all-settled = Nothing left to decide.
 agree-needs-more = There is no result until more questions are rated.
 
-agree-reason-hint = Reason (optional, no names)
+agree-reason-hint = Reason for the report (optional, no names)
 agree-reason = Reason
 agree-record = Agree
 agree-take-back = Withdraw the agreed answer

@@ -13,6 +13,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use muster_base::{
     exact::Exact,
     ids::{MemberId, NodeId, OptionId, ReviewId},
+    names::is_same_name,
 };
 use muster_scoring::{
     answer::{
@@ -23,7 +24,7 @@ use muster_scoring::{
     score::{Rating, ScoringInputs, rate_questions},
 };
 
-use super::Review;
+use super::{Review, Workspace};
 use crate::{
     content::{
         check::{LatestChecks, lowest_check},
@@ -254,6 +255,28 @@ impl Review {
         let answers = self.inputs.iter().filter_map(|it| it.answers_to(question)).flatten();
         answers.map(|(member, it)| (*member, it.value.option().cloned())).collect()
     }
+}
+
+impl Workspace {
+    /// Returns the reason for the agreed level that rates `question`, if a deliverable may print
+    /// it. One that names a member could say who answered what.
+    pub fn printable_reason<'a>(&self, review: &'a Review, question: &NodeId) -> Option<&'a str> {
+        let outcome = review.result.as_ref()?.questions.get(question)?;
+        let is_agreed_level = outcome.how.is_agreed() && outcome.option.is_some();
+        if !is_agreed_level || review.check_of(question).is_some() {
+            return None;
+        }
+        let (agreement, ..) = review.dossier.agreed.get(question)?.first()?;
+        let reason = agreement.reason.trim();
+        let mut names = self.members.values().flat_map(|it| words_of(&it.name));
+        let has_name = names.any(|name| words_of(reason).any(|it| is_same_name(it, name)));
+        (!reason.is_empty() && !has_name).then_some(reason)
+    }
+}
+
+/// Returns the words of `text`, without initials and the “s” of “Ben's”.
+fn words_of(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|it: char| !it.is_alphanumeric()).filter(|it| it.chars().nth(1).is_some())
 }
 
 impl DossierView {

@@ -112,6 +112,23 @@ fn an_agreement_that_the_same_answers_all_exceed_is_asked_about_again() {
 }
 
 #[test]
+fn the_reason_for_an_agreed_level_is_printed_unless_it_names_someone() {
+    let (_temp_dir, ana) = with_backups_at([4, 4, 4]);
+    for (reason, is_printed) in [
+        ("Nobody has ever tried a restore.", true),
+        ("Ben has never tried a restore.", false),
+        ("Despite cem's answer, nobody tried a restore.", false),
+    ] {
+        ana.ok(&["agree", "T5", "2", "--reason", reason]);
+        let report = ana.ok(&["report", "-", "--full"]);
+        let (_, chapter) = report.split_once("## Technology").unwrap();
+        for text in [page(&ana).as_str(), chapter] {
+            assert_eq!(text.contains("tried a restore."), is_printed, "{text}");
+        }
+    }
+}
+
+#[test]
 fn interviews_are_not_called_a_self_assessment() {
     let (_temp_dir, ana) = start_review(DEFAULT);
     ana.ok(&["member", "add", "Ben", "--dimensions", "all"]);

@@ -66,7 +66,7 @@ pub(crate) struct Args {
     /// Kind of agreement [default: it follows from who disagrees]
     #[arg(long, value_enum)]
     kind: Option<DecisionKind>,
-    /// Reason for the agreement
+    /// Reason for the agreement; reports print it unless it names a member
     #[arg(long, default_value = "")]
     reason: String,
     /// Member who disagrees, with their reason; can be repeated

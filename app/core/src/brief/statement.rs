@@ -252,10 +252,18 @@ impl fmt::Display for Statement {
                 is_from_interviews,
                 counts,
             } => {
-                let checks = [*tested, *documents, *earlier];
-                let assessors =
-                    describe_assessors(checkers, checks, *people, *asked, *is_from_interviews);
-                format!("{assessors} · {}", describe_counts(*counts))
+                let mut basis = match people {
+                    Some(n) if *is_from_interviews && checkers.is_empty() => {
+                        tr!("brief-basis-interviews", people = count_people(*n, *asked))
+                    }
+                    Some(_) | None => {
+                        describe_assessors(checkers, [*tested, *documents], *people, *asked)
+                    }
+                };
+                if *earlier > 0 {
+                    basis = tr!("brief-basis-earlier", basis = basis, n = *earlier);
+                }
+                format!("{basis} · {}", describe_counts(*counts))
             }
             Self::Judgements(n) => tr!("brief-judgements", n = *n),
             Self::RestsOnJudgements(Some(tier)) => tr!("brief-rests-on-judgement", tier = tier),
@@ -333,17 +341,13 @@ fn count_people(n: usize, asked: usize) -> String {
 
 fn describe_assessors(
     checkers: &[String],
-    [tested, documents, earlier]: [usize; 3],
+    [tested, documents]: [usize; 2],
     people: Option<usize>,
     asked: usize,
-    is_from_interviews: bool,
 ) -> String {
-    let basis = match (checkers, people) {
+    match (checkers, people) {
         (_, None) => tr!("brief-basis-imported").to_owned(),
         ([], Some(0)) => tr!("brief-basis-no-answers").to_owned(),
-        ([], Some(n)) if is_from_interviews => {
-            tr!("brief-basis-interviews", people = count_people(n, asked))
-        }
         ([], Some(n)) => tr!("brief-basis", people = count_people(n, asked)),
         (_, Some(n)) => {
             let names: Vec<&str> = checkers.iter().map(String::as_str).collect();
@@ -354,9 +358,5 @@ fn describe_assessors(
             ]);
             tr!("brief-basis-assessed", names = labels::join_names(&names), parts = parts)
         }
-    };
-    match earlier {
-        0 => basis,
-        n => tr!("brief-basis-earlier", basis = basis, n = n),
     }
 }

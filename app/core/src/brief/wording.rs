@@ -306,10 +306,13 @@ impl Wording<'_> {
         });
         let own = join_filled(&[&finding.observation, retest.map_or("", |it| &it.note)], " ");
         if !finding.is_from_check() {
-            return if own.is_empty() {
-                (self.level_sentence().unwrap_or_default(), ObservationSource::Framework)
-            } else {
-                (own, ObservationSource::Facilitator)
+            if !own.is_empty() {
+                return (own, ObservationSource::Facilitator);
+            }
+            // A reason such as “a compromise” says less than the sentence of the level.
+            return match (self.level_sentence(), self.agreed_reason()) {
+                (None, Some(reason)) => (reason.to_owned(), ObservationSource::Facilitator),
+                (sentence, _) => (sentence.unwrap_or_default(), ObservationSource::Framework),
             };
         }
         let latest = finding.check.as_ref().filter(|_| finding.has_failed_check).map(|it| &it.seen);
@@ -323,6 +326,13 @@ impl Wording<'_> {
                 ObservationSource::Check
             },
         )
+    }
+
+    /// Returns the reason for the agreed level, while that falls short.
+    fn agreed_reason(&self) -> Option<&str> {
+        self.finding.shortfall.as_ref()?;
+        let (rated, standing) = self.rating?;
+        self.workspace.printable_reason(rated.review, &standing.question.id)
     }
 
     /// Returns the positions of the levels that people chose for the question.

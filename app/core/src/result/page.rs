@@ -499,8 +499,8 @@ impl PageSource<'_> {
         }
     }
 
-    /// Lists each fixed finding in the words of its retest, or else by its subject. Its title would
-    /// read as if the fault were still there.
+    /// Lists each fixed finding by its subject and the words of its retest. Its title would read
+    /// as if the fault were still there.
     fn fixed(&self) -> PageList {
         let PlanView { findings, since, day, .. } = self.plan;
         let fixed = self.plan.findings_in(FindingState::Fixed);
@@ -536,6 +536,10 @@ impl PageSource<'_> {
             let text = match (seen, subject) {
                 // The subject is still a gap, and the words of its retest describe what remains.
                 (_, Some(subject)) if has_climbed => tr!("board-fixed-step", title = subject),
+                // “It asks for a code now” doesn't say what was fixed.
+                (Some(seen), Some(subject)) if labels::is_short_title(subject) => {
+                    format!("{subject}: {seen}")
+                }
                 (Some(seen), _) => seen.to_owned(),
                 (None, Some(subject)) if is_only => subject.to_owned(),
                 (None, _) => quoted,

@@ -39,6 +39,8 @@ pub(crate) struct CountedValue {
     pub justification: String,
     /// Note on a rating that is the lead's judgement, or whose answers are far apart; else empty.
     pub remark: &'static str,
+    /// The reason for an agreed level; empty if there is none that may be printed.
+    pub reason: String,
 }
 
 /// Kind of a question's value in the result.
@@ -95,6 +97,11 @@ pub(crate) fn gather_values(source: ReportSource<'_>) -> Vec<CountedValue> {
             state,
             number: value.map(|it| framework.as_level_number(&node.id, &it)),
             remark: rating_remark(source, &node.id, outcome),
+            reason: source
+                .workspace
+                .printable_reason(review, &node.id)
+                .unwrap_or_default()
+                .to_owned(),
             position: position.map(|(index, count)| ScalePosition { index, count }),
             justification: if has_statement {
                 agreed_reason(review, &node.id)
@@ -136,6 +143,7 @@ fn without_level(
         position: None,
         justification: String::new(),
         remark: "",
+        reason: String::new(),
     }
 }
 

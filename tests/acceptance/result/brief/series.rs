@@ -196,7 +196,7 @@ fn a_check_outranks_claims_and_decisions_and_the_report_says_what_was_examined()
             "1 is higher and 0 lower.",
             "Checked again: +0.1.",
             "Fixed since ",
-            "✓ It took two hours.",
+            "✓ Backup and restore: It took two hours.",
         ],
     );
     assert_says(&ana.ok(&["check", "T5", "--clear"]), &["The restore failed."]);

@@ -122,9 +122,11 @@ fn swapping_the_names_of_respondents_changes_no_deliverable() {
     let swapped = renamed(SECOND, FOUNDER);
     assert!(deliverables(&swapped, id) == deliverables(&workspace, id));
     // Only the list of participants has their names.
-    let others = deliverables(&renamed("Alpha One", "Beta Two"), id);
+    let others = deliverables(&renamed("Alpha Weaver", "Beta Mason"), id);
     for (other, text) in others.iter().zip(deliverables(&workspace, id)) {
-        assert!(*other == text.replacen(SECOND, "Alpha One", 1).replacen(FOUNDER, "Beta Two", 1));
+        assert!(
+            *other == text.replacen(SECOND, "Alpha Weaver", 1).replacen(FOUNDER, "Beta Mason", 1)
+        );
     }
     let record = |it| report_text(it, id, &ReportOptions::record(), ReportFormat::Csv);
     assert_ne!(record(&swapped), record(&workspace));
@@ -151,7 +153,6 @@ fn notes_reasons_comments_and_ids_are_only_in_the_record() {
         "quince",
         "wiki/harbour",
         "no ships",
-        "two vacancies",
         "one is filled",
         "bring the rota",
         "crews said yes",

@@ -99,6 +99,7 @@ impl Subject<'_> {
         let id = &self.value.id;
         self.severity().is_some()
             || !self.checks().is_empty()
+            || !self.value.reason.is_empty()
             || self.brief.judgements.contains(id)
             || self.facts.review.rates_groups
     }
@@ -139,7 +140,8 @@ impl Subject<'_> {
             .with(level, self.name_level())
             .with(LineStyle::Muted, self.describe_change().unwrap_or_default())
             .with(LineStyle::Muted, value.remark);
-        let mut reasons = DocumentCell::new(self.rating.map_or("", |it| &it.sentence));
+        let mut reasons = DocumentCell::new(self.rating.map_or("", |it| &it.sentence))
+            .with(LineStyle::Plain, labels::with_full_stop(&value.reason));
         for (check, is_later) in self.checks() {
             let mut text = labels::with_full_stop(&check.describe());
             if is_later {
