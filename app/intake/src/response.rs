@@ -74,10 +74,8 @@ pub struct ReceivedResponse {
 pub struct ResponseContext {
     /// Members who may be the respondent, by the code and by the sender's address.
     pub candidates: Vec<MemberId>,
-    /// Whether it is from before its review opened, or is a sheet that its recipient never saved.
+    /// Whether it is from before its review opened.
     pub predates_review: bool,
-    /// Whether it is such a sheet.
-    pub is_unsaved_sheet: bool,
     /// Whether the user keeps last time's answers to the questions that it leaves out.
     pub keeps_rest: bool,
     /// The user's decision on its answers that may be outdated.

@@ -73,7 +73,6 @@ reply-rest = { $n ->
    *[other] Zu { $n } unbeantworteten Fragen gibt es eine Antwort vom letzten Mal.
 }
 reply-n-before-review = { $n } älter als dieser Durchgang
-reply-n-unsaved = { $n } vom letzten Mal, in einer seit dem Versand nie gespeicherten Tabelle
 reply-take-older = Diese Antworten übernehmen
 reply-unasked = Ausgelassen, weil diese Frage nicht gestellt wurde
 reply-n-unasked = { $n } nicht erfragt

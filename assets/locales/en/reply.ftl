@@ -73,7 +73,6 @@ reply-rest = { $n ->
    *[other] { $n } unanswered questions have an answer from last time.
 }
 reply-n-before-review = { $n } from before this review
-reply-n-unsaved = { $n } from last time, in a sheet that no one has saved since you sent it
 reply-take-older = Use this reply’s answers
 reply-unasked = Left out, because this question wasn’t asked
 reply-n-unasked = { $n } not asked for

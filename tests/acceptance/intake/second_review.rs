@@ -92,13 +92,24 @@ fn the_sheet_is_filled_in_and_counts_once_it_was_saved_during_the_review() {
     let sheets = folder.path().join("sheets");
     ana.ok(&["ask", "Jana", "--sheets", sheets.to_str().unwrap()]);
     let sent = fs::read(sheets.join("Jana Novak.xlsx")).unwrap();
-    let shown = ana.ok(&["import", &write(&ana, "back.xlsx", &sent)]);
-    assert!(shown.contains("4 from last time, in a sheet that no one has saved"), "{shown}");
     let today = saved_at(&sent, &format!("{}T00:00:00", local_time::today()));
     for (sheet, changed) in [(&sent, 0), (&saved_at(&sent, "2020-03-02T09:00:00Z"), 0), (&today, 4)]
     {
         assert_eq!(ana.json(&["import", &write(&ana, "back.xlsx", sheet)])["changed"], changed);
     }
+    assert_eq!(answers(&ana, "Jana"), LAST);
+}
+
+#[test]
+fn a_sheet_that_was_never_saved_counts_once_the_user_says_that_nothing_changed() {
+    let (folder, ana, _) = second_review();
+    let sheets = folder.path().join("sheets");
+    ana.ok(&["ask", "Jana", "--sheets", sheets.to_str().unwrap()]);
+    let sheet = sheets.join("Jana Novak.xlsx");
+    let sheet = sheet.to_str().unwrap();
+    assert!(ana.run(&["import", sheet]).err.contains("--keep-rest --for \"Jana Novak\""));
+    assert_eq!(answers(&ana, "Jana"), [""; 4]);
+    ana.ok(&["import", sheet, "--keep-rest", "--for", "Jana"]);
     assert_eq!(answers(&ana, "Jana"), LAST);
 }
 

@@ -45,7 +45,6 @@ pub fn outdated(preview: &PreviewedResponse) -> Option<String> {
     let unasked = preview.rows.iter().filter(|it| it.state == RowState::Unasked).count();
     let older = match preview.outdated.len() - unasked {
         0 => None,
-        n if preview.response.context.is_unsaved_sheet => Some(tr!("reply-n-unsaved", n = n)),
         n if preview.response.context.predates_review => Some(tr!("reply-n-before-review", n = n)),
         n => Some(tr!("ask-outdated", n = n)),
     };

@@ -647,6 +647,9 @@ impl ResponseReader<'_> {
                         None => response.context.remarks.push(format!("{cell}: {text}")),
                     }
                 }
+                if request.is_some() {
+                    self.hold_back_unsaved(&mut response, bytes);
+                }
                 self.list_changed_questions(&mut response, &questions.framework);
                 self.add_response(response);
             }
@@ -715,14 +718,29 @@ impl ResponseReader<'_> {
         let saved =
             local_time::parse_moment(&stated).filter(|it| !is_unsaved && *it <= self.context.now);
         let dated = ResponseOrigin { sent: origin.sent.or(saved), ..*origin };
-        let mut response = self.empty_response(&dated, request, AnswerRoute::Sheet);
-        // It has only the answers that Muster filled in, and no one has sent it back.
-        response.context.is_unsaved_sheet = is_unsaved
-            && origin.address.is_empty()
-            && request.is_some()
-            && self.first_day(response.review).is_some();
-        response.context.predates_review |= response.context.is_unsaved_sheet;
-        response
+        self.empty_response(&dated, request, AnswerRoute::Sheet)
+    }
+
+    /// Holds back the answers of a requested sheet that no one has saved or sent back by email.
+    /// Muster may have filled them in, and the file may be the user's own copy.
+    fn hold_back_unsaved(&self, response: &mut ReceivedResponse, bytes: &[u8]) {
+        let is_unsaved = sheet::read_saving_time(bytes).is_some_and(|it| it == sheet::NEVER_SAVED);
+        if !is_unsaved || !response.address.is_empty() || self.first_day(response.review).is_none()
+        {
+            return;
+        }
+        let workspace = self.context.workspace;
+        let last = workspace.reviews.get(&response.review).zip(response.respondent);
+        let last = last.map(|(review, it)| last_answers(workspace, review, it)).unwrap_or_default();
+        let repeats_last = |answer: &ReceivedAnswer| {
+            last.get(&answer.question).is_some_and(|it| answer.entry.value.as_ref() == Some(it))
+        };
+        if response.answers.iter().all(repeats_last) {
+            // Like an email without answers: the user says whether it means that nothing changed.
+            response.answers.clear();
+        } else {
+            response.context.predates_review = true;
+        }
     }
 
     /// Creates a response without answers from its sender, time and request.
