@@ -52,7 +52,7 @@ use crate::{
     plan::{
         PlanFinding, PlanView,
         dates::{DatedItem, join_parts, own_dates},
-        owners::suggest_owners,
+        owners::{has_left, suggest_owners},
         sites, telling,
     },
     text::{day::format_month, i18n::tr},
@@ -598,7 +598,7 @@ impl Site<'_> {
         }
         let plan = PlanView::new(workspace, review, self.today);
         let work = telling::open_work(workspace, &plan);
-        let is_orphaned = work.iter().any(|it| self.has_owner_left(it));
+        let is_orphaned = work.iter().flat_map(|it| &it.owner).any(|it| has_left(workspace, it));
         let has_people_to_tell = self.has_people_to_tell(&work);
         // A user who has shared the result without owners doesn't want any. But an email would
         // leave the suggested ones out.
@@ -646,11 +646,6 @@ impl Site<'_> {
             is_owner || !(self.is_shared() || was_interviewed)
         };
         self.may(Permission::ImportReplies) && untold.into_iter().any(is_due)
-    }
-
-    fn has_owner_left(&self, action: &Action) -> bool {
-        let Some(ActionAssignee::Member(owner)) = &action.owner else { return false };
-        self.workspace.members.get(owner).is_none_or(|it| it.removed.is_some())
     }
 
     /// Returns whether another person has missed the date of `action`, and wasn't asked about it

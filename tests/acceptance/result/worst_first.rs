@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use muster_core::plan::{PlanView, owners::suggest_owners};
+use muster_system::local_time;
 use tempfile::TempDir;
 
 use super::{brief::assert_says, reports::deliverables::export};
@@ -270,6 +272,24 @@ fn an_open_finding_beside_a_good_rating_says_that_its_fix_is_not_confirmed() {
             }
         }
     }
+}
+
+#[test]
+fn open_work_of_a_removed_member_gets_a_suggested_owner() {
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[("T5", 2)]);
+    for name in ["Tim", "Ida"] {
+        ana.ok(&["member", "add", name, "--dimensions", "technology"]);
+    }
+    ana.ok(&["action", "add", "Test a restore", "--about", "T5", "--owner", "Tim"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let suggested = || {
+        let workspace = &ana.snapshot().workspace;
+        let plan = PlanView::new(workspace, &ana.review(), local_time::today());
+        suggest_owners(workspace, &plan).iter().filter_map(|it| it.owner).collect::<Vec<_>>()
+    };
+    assert_eq!(suggested(), []);
+    ana.ok(&["member", "remove", "Tim", "--yes"]);
+    assert_eq!(suggested(), [ana.member("Ida")]);
 }
 
 #[test]

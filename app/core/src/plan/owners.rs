@@ -31,7 +31,7 @@ use crate::{
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OwnerSuggestion {
     pub action: ActionId,
-    /// `None` if the action has an owner.
+    /// `None` if the action has an owner who hasn't left.
     pub owner: Option<MemberId>,
     /// `None` if the action has a date.
     pub due: Option<Date>,
@@ -116,7 +116,8 @@ pub fn suggest_owners(workspace: &Workspace, plan: &PlanView) -> Vec<OwnerSugges
         let question = row.finding.questions.first();
         let expert = experts.iter().find(|it| question.is_some_and(|id| it.questions.contains(id)));
         for action in row.work().filter(|it| it.is_open()) {
-            let owner = expert.filter(|_| action.owner.is_none()).map(|it| it.member);
+            let is_unowned = action.owner.as_ref().is_none_or(|it| has_left(workspace, it));
+            let owner = expert.filter(|_| is_unowned).map(|it| it.member);
             let needs_date = action.due.is_none() && (owner.is_some() || action.owner.is_some());
             let due = suggest_due_day(row.finding.severity, plan.day).filter(|_| needs_date);
             if owner.is_some() || due.is_some() {
@@ -129,6 +130,12 @@ pub fn suggest_owners(workspace: &Workspace, plan: &PlanView) -> Vec<OwnerSugges
         suggestions.clear();
     }
     suggestions
+}
+
+/// Returns whether `owner` is a former member.
+pub(crate) fn has_left(workspace: &Workspace, owner: &ActionAssignee) -> bool {
+    let ActionAssignee::Member(member) = owner else { return false };
+    workspace.members.get(member).is_none_or(|it| it.removed.is_some())
 }
 
 /// Returns the intents that store `suggestions`.

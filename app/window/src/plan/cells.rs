@@ -320,8 +320,8 @@ impl<'a> Rows<'a, '_> {
             if self.draw_editor(ui, &cell, &name) {
                 return;
             }
-            if let Some(ActionAssignee::Member(id)) = action.owner {
-                let person = labels::member_label(workspace, id);
+            if let (Some(ActionAssignee::Member(id)), None) = (&action.owner, suggested) {
+                let person = labels::member_label(workspace, *id);
                 let margin = egui::Margin { left: cell::PADDING, ..egui::Margin::ZERO };
                 let badge = PersonBadge { name: &person.name, seniority: person.seniority };
                 egui::Frame::new()
@@ -329,8 +329,8 @@ impl<'a> Rows<'a, '_> {
                     .show(ui, |ui| people::avatar(ui, badge, 24.0));
             }
             let (shown, ink) = match (&action.owner, suggested) {
-                (Some(it), _) => (labels::action_owner(workspace, it), colors.ink),
-                (None, Some(it)) => (labels::member_name(workspace, it), colors.muted),
+                (Some(it), None) => (labels::action_owner(workspace, it), colors.ink),
+                (_, Some(it)) => (labels::member_name(workspace, it), colors.muted),
                 (None, None) if self.may_plan && action.is_open() => {
                     (tr!("plan-set-owner").to_owned(), colors.accent)
                 }
