@@ -197,3 +197,17 @@ fn a_workbook_that_is_opened_on_the_first_screen_brings_its_ratings() {
     assert_eq!(mara.workspace().reviews.len(), 2);
     assert_no_warnings();
 }
+
+#[test]
+fn an_interviewer_gets_no_questions_because_one_person_answers_by_email() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
+    mara.type_into("Paste names and addresses", "Ana\nBen");
+    mara.choose_areas(&PEOPLE[..2], &AREAS[..2]);
+    mara.click("Interview");
+    mara.sees("0 questions");
+    mara.choose_in_menu("How Ben answers", "Email");
+    mara.give_names();
+    assert!(mara.read().contains("Your share | 0 questions"), "{}", mara.read());
+}

@@ -256,8 +256,11 @@ fn draw_below_rows(
     {
         let may_only_interview = form.list.uses_route(known, Some(AnswerRoute::Interview));
         let further = may_only_interview.then_some(OwnShare::OnlyInterviews);
-        let chosen = rows::draw_own_share(ui, choices, shares, form.own_share(cx, known), further);
-        form.own_share = chosen.or(form.own_share);
+        let current = form.own_share(cx, known);
+        let chosen = rows::draw_own_share(ui, choices, shares, current, further);
+        // An interviewer stays one when she gives a single row another way of answering.
+        let kept = further.filter(|it| *it == current);
+        form.own_share = chosen.or(kept).or(form.own_share);
     }
     draw_choices_for_all(ui, workspace, &mut form.list, view);
     let invites = form.list.uses_route(known, None);
