@@ -114,15 +114,19 @@ fn handed_over_team() -> Team {
 fn ben_goes_on(team: &Team) -> String {
     let mut ben = team.start("Ben");
     let code = remove(&mut ben, "Mara Okonjo");
+    lead_next_review(&mut ben);
+    code
+}
+
+fn lead_next_review(ben: &mut User) {
     ben.click("Result");
     ben.click("Start the next review");
     ben.click("Answer: Ben");
     ben.answer_all(3);
     ben.click("Finish");
-    sign(&mut ben);
+    sign(ben);
     ben.sees("was 2.0 when other people answered");
-    assert_eq!((ben.tier().as_str(), signers(&ben)), ("Strategic", vec!["Mara Okonjo", "Ben"]));
-    code
+    assert_eq!((ben.tier().as_str(), signers(ben)), ("Strategic", vec!["Mara Okonjo", "Ben"]));
 }
 
 #[test]
@@ -170,14 +174,20 @@ fn a_founder_who_leaves_while_her_successor_is_offline_is_led_to_a_file_for_him(
     let mut mara = team.start("Mara");
     mara.click_each(&["Collect", "More for Ben", "Change role", "Make owner…", "Make owner"]);
     mara.click_each(&["More for Mara Okonjo", "Leave"]);
-    let file = mara.save("Save a file with the latest changes…");
-    mara.click("Leave now");
+    let file = mara.save("Leave and save a file…");
     drop(mara);
     team.shut_down_for(1);
     std::fs::remove_dir_all(team.data_dir("Mara")).unwrap();
 
-    team.start("Ben").drop_file(&file);
-    ben_goes_on(&team);
+    let mut ben = team.start("Ben");
+    ben.drop_file(&file);
+    ben.wait("the only owner", |it| {
+        let app = it.state();
+        app.state().workspace(app.node_state()).is_some_and(|workspace| {
+            workspace.owners().map(|owner| owner.name.as_str()).eq(["Ben"])
+        })
+    });
+    lead_next_review(&mut ben);
 }
 
 #[test]

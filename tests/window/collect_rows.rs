@@ -309,7 +309,7 @@ fn an_owner_is_warned_against_leaving_before_the_successor_has_the_handover() {
         }));
         choose_for(&mut window, "Mara Okafor", "Leave");
         assert_eq!(shows_text(&window, "Jonas Weber may not have your latest changes"), is_warned);
-        assert_eq!(shows(&window, "Save a file with the latest changes…"), is_warned);
+        assert_eq!(shows(&window, "Leave and save a file…"), is_warned);
     }
 }
 

@@ -64,6 +64,8 @@ pub struct PageState {
     pub member_dialog: Option<member_actions::MemberDialog>,
     /// A handover by file. The file is saved when it is done.
     pub handover: member_actions::HandoverTask,
+    /// The leaving of an owner whose successor needs a file. That is saved when it is done.
+    pub leaving: member_actions::LeavingTask,
 }
 
 /// Open dialogs and unsaved changes on Collect, and its page model.
@@ -122,6 +124,7 @@ pub fn ui(
     cx: &mut PageContext<'_, PageState>,
     draw_waiting_replies: impl FnOnce(&mut Ui, &mut PageContext<'_, PageState>),
 ) {
+    member_actions::save_handover(cx);
     let Some(synced) = cx.synced_workspace() else { return };
     let (Some(review), Some(framework), Some(_)) =
         (cx.review(), cx.framework(), synced.workspace.me)

@@ -15,6 +15,7 @@ succession-done = { $name } gehört jetzt zur Leitung
 succession-pending = { $name } gehört ab dem nächsten Abgleich zur Leitung
 succession-behind = { $name } hat Ihre letzten Änderungen womöglich noch nicht
 succession-deliver = Lassen Sie Muster geöffnet, bis Sie beide online sind, oder senden Sie eine Datei.
+succession-leave-with-file = Verlassen und Datei speichern…
 succession-done-file = Geben Sie die Datei und den Wiederherstellungscode getrennt weiter
 succession-namesake = { $name } ist bereits Mitglied und würde doppelt zählen
 succession-namesake-means = Ist es das neue Gerät dieser Person, laden Sie sie stattdessen erneut ein.

@@ -15,6 +15,7 @@ succession-done = { $name } is now an owner
 succession-pending = { $name } becomes an owner at the next sync
 succession-behind = { $name } may not have your latest changes
 succession-deliver = Keep Muster open until you're both online, or send a sync file.
+succession-leave-with-file = Leave and save a file…
 succession-done-file = Pass on the file and the recovery code separately
 succession-namesake = { $name } is already a member, and would count twice
 succession-namesake-means = If this is their new device, invite them again instead.

@@ -16,7 +16,7 @@ use muster_model::{
     review::ClearAnswers,
     snapshot::Workspace,
 };
-use muster_sync::node::command::SyncSummary;
+use muster_sync::node::command::{Committed, SyncSummary};
 
 use super::{
     PageState,
@@ -45,6 +45,7 @@ use data::{MemberAction, MemberDialogTexts};
 const ROLES: [Role; 3] = [Role::Observer, Role::Respondent, Role::Facilitator];
 
 pub type HandoverTask = Task<Outcome<HandedOver>>;
+pub type LeavingTask = Task<Committed>;
 
 /// The open dialog, and its input.
 #[derive(Debug)]
@@ -69,7 +70,6 @@ enum MemberRequest {
 
 /// Draws the dialog while it is open.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
-    save_handover(cx);
     let (Some(synced), Some(mut open)) =
         (cx.synced_workspace(), cx.page_state.member_dialog.take())
     else {
@@ -111,22 +111,18 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             if let Some(warning) = &texts.warning {
                 feedback::warning_card(ui, &warning.headline, &warning.remedy);
             }
-            if needs_file && Button::primary(tr!("collect-save-file")).ui(ui).clicked() {
-                cx.route(Route::SaveBundleFor(None));
-            }
             let sync_state = syncing.or(may_lack_changes.then_some(tr!("people-unsynced")));
             open.draw_details(ui, &texts.details, sync_state);
         });
         let why_not = request.as_ref().err().map(String::as_str).or(syncing);
-        let button = if needs_file {
-            Button::secondary(&texts.button)
-        } else {
-            Button::primary(&texts.button).ignores_enter()
-        };
-        dialog::confirm(ui, button.why_not(why_not))
+        let label = if needs_file { tr!("succession-leave-with-file") } else { &texts.button };
+        dialog::confirm(ui, Button::primary(label).ignores_enter().why_not(why_not))
     });
     match (result, request) {
         (DialogResult::Open, _) if !has_withdrawn => cx.page_state.member_dialog = Some(open),
+        (DialogResult::With(true), Ok(MemberRequest::Commit(changeset))) if needs_file => {
+            cx.page_state.leaving = cx.commit_task(changeset);
+        }
         (DialogResult::With(true), Ok(request)) => {
             send_request(cx, request);
             if let Some(sentence) = folder_warning {
@@ -177,10 +173,12 @@ fn send_request(cx: &mut PageContext<'_, PageState>, request: MemberRequest) {
     }
 }
 
-/// Saves the file of a handover, once the notes are erased and the new code opens it.
-fn save_handover(cx: &mut PageContext<'_, PageState>) {
-    match cx.page_state.handover.take() {
-        Some(Ok(_)) => cx.route(Route::SaveBundleFor(None)),
+/// Saves the file of a handover, once the notes are erased and the new code opens it, or once it
+/// has the user's leaving.
+pub(super) fn save_handover(cx: &mut PageContext<'_, PageState>) {
+    let handed_over = cx.page_state.handover.take().map(|it| it.map(drop));
+    match handed_over.or_else(|| Some(cx.page_state.leaving.take()?.map(drop))) {
+        Some(Ok(())) => cx.route(Route::SaveBundleFor(None)),
         Some(Err(failure)) => cx.show_failure(failure),
         None => {}
     }

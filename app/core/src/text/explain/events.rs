@@ -56,7 +56,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         Kind::Removed(name) => tr!("explain-removed", who = who, name = name),
         Kind::Revoked(device, of) => describe_revoked_device(who, device, of.as_deref()),
         Kind::RevokedUnknown => tr!("explain-revoked-unknown", who = who),
-        Kind::RevokedStandIn(name) => tr!("explain-revoked-stand-in", who = who, name = name),
+        Kind::RevokedStandIn(name) => tr!("explain-revoked-stand-in", name = name),
         Kind::Renamed { what, from, to } => {
             describe_renaming(who, *what, from.as_deref().unwrap_or("?"), to)
         }
