@@ -33,6 +33,7 @@ pub mod recovery_code;
 pub mod remedies;
 pub mod rights;
 pub mod tell;
+pub mod unsent;
 pub mod use_case;
 
 use std::{mem::swap, sync::Arc};

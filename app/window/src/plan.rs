@@ -38,7 +38,7 @@ use muster_system::local_time;
 
 use crate::{
     command::Effect,
-    page::{PageContext, ShownReview, keys, memo::PageMemo, next_step, tell},
+    page::{PageContext, ShownReview, keys, memo::PageMemo, next_step, tell, unsent},
     route::Route,
     task::case_advice,
     theme::{self, icon},
@@ -218,6 +218,7 @@ fn draw_plan(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
         draw_head_buttons(ui, rows);
     });
     text::optional(ui, text::small, &rows.cx.why_not(Permission::ChangePlan).unwrap_or_default());
+    unsent::ui(ui, rows.cx);
     rows.draw_findings(ui);
     if rows.may_plan {
         layout::keyed(ui, "links", |ui| ui.horizontal_wrapped(|ui| draw_links(ui, rows)));

@@ -32,7 +32,7 @@ use muster_model::{control::ReviewState, snapshot::visible::Reading};
 use muster_system::local_time;
 
 use crate::{
-    page::{PageContext, ShownReview, answer_check, memo::PageMemo, next_step, rights},
+    page::{PageContext, ShownReview, answer_check, memo::PageMemo, next_step, rights, unsent},
     theme::{self, icon},
     widgets::{Button, layout, text},
 };
@@ -158,7 +158,7 @@ pub fn ui(
         layout::title_with_controls(ui, Screen::Result.title(), |ui| {
             finish::draw_button(ui, cx, shown);
         });
-        notices::draw_unsent(ui, cx, shown);
+        unsent::ui(ui, cx);
         let sentence = if is_hidden { tr!("results-waiting") } else { tr!("results-nothing-yet") };
         if layout::empty(ui, icon::SHIELD_CHECK, sentence, next_step::label(cx).as_deref()) {
             next_step::take(cx);

@@ -14,6 +14,7 @@ delivery-thanks = Vielen Dank, { $name }
 delivery-import = Erhaltene Datei importieren
 delivery-save-for-all = Eine Datei für alle speichern
 delivery-signature = Ihre Freigabe erreicht { $names } womöglich nur per Datei
+delivery-done-work = Was Sie erledigt haben, erreicht { $names } womöglich nur per Datei
 delivery-result-means = Senden Sie die Datei, falls noch nicht geschehen.
 delivery-gap = Diesem Gerät fehlen noch Änderungen, die { $name } hat
 delivery-gap-means = Sie fehlten in der Datei. Fordern Sie den Rest bei { $name } mit einer kleinen Datei an, oder bitten Sie um eine vollständige.

@@ -14,6 +14,7 @@ delivery-thanks = Thank you, { $name }
 delivery-import = Import a colleague's file
 delivery-save-for-all = Save one file for all
 delivery-signature = { $names } may need your signature as a file
+delivery-done-work = { $names } may need a file to see what you have done
 delivery-result-means = Send it if you haven't yet.
 delivery-gap = This device is missing changes that { $name } has
 delivery-gap-means = The file left them out. Send { $name } a small file, to request the rest, or ask for a file with everything.

@@ -103,6 +103,23 @@ fn the_member_list_names_those_who_lack_a_removal() {
 }
 
 #[test]
+fn a_member_without_sync_is_told_to_send_a_file_for_her_finished_action() {
+    let (_folder, ana, ben) = ana_and_ben();
+    ana.ok(&["answer", QUESTION, "1"]);
+    ana.ok(&["action", "add", "Hire a deputy", "--about", QUESTION, "--owner", "Ben"]);
+    ana.ok(&["review", "end", "--yes"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    hand_over(&ana, &ben);
+    let is_told = || ben.ok(&["status"]).contains("Ana may need a file to see what you have done");
+    assert!(!is_told());
+    ben.ok(&["action", "edit", "Hire a deputy", "--status", "done"]);
+    assert!(is_told());
+    hand_over(&ben, &ana);
+    hand_over(&ana, &ben);
+    assert!(!is_told());
+}
+
+#[test]
 fn an_invitation_asks_for_the_recovery_code_until_it_is_saved_elsewhere() {
     let folder = tempfile::tempdir().unwrap();
     let ana = Device::new(folder.path().join("ana"));

@@ -76,6 +76,7 @@ fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> 
     let stem = match ResultPart::of(&synced.workspace, review)? {
         ResultPart::Request => "result",
         ResultPart::Signature => "signature",
+        ResultPart::DoneWork => "actions",
     };
     Some(with_command(&synced.workspace, &note, stem))
 }

@@ -6,6 +6,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
+    content::action::ActionState,
     control::{Member, ReviewState},
     rights::Permission,
     snapshot::{Review, Workspace},
@@ -381,6 +382,8 @@ pub enum ResultPart {
     Request,
     /// The signature of a respondent.
     Signature,
+    /// A respondent's word that an action is done.
+    DoneWork,
 }
 
 impl ResultPart {
@@ -390,11 +393,26 @@ impl ResultPart {
         let sign_off = workspace.sign_off(review.id);
         let has_signed = sign_off.is_some_and(|it| it.signature_of(me.id).is_some());
         if !is_facilitator(me) {
+            // During a review, their answers carry it.
+            if review.state == ReviewState::Closed && has_reported_work(workspace, review) {
+                return Some(Self::DoneWork);
+            }
             return has_signed.then_some(Self::Signature);
         }
         let is_asking = sign_off.is_some_and(|it| it.waiting_members().next().is_some());
         is_asking.then_some(Self::Request)
     }
+}
+
+/// Returns whether an action of the user is done, and no facilitator has closed its finding.
+fn has_reported_work(workspace: &Workspace, review: &Review) -> bool {
+    let Some(plan) = workspace.plans.get(&workspace.planned_in(review)) else { return false };
+    let mut done = plan
+        .work()
+        .filter(|it| it.is_assigned_to(workspace.me) && matches!(it.status, ActionState::Done(_)));
+    done.any(|action| {
+        workspace.findings(review).finding_of(action).is_none_or(|it| it.state().is_open())
+    })
 }
 
 /// Describes who needs a file to get the user's [`ResultPart`] of `review`.
@@ -406,8 +424,6 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
     if example::is_example(workspace) {
         return None;
     }
-    let is_current = || workspace.current_reviews().iter().any(|it| it.id == review.id);
-    let part = ResultPart::of(workspace, review).filter(|_| is_current())?;
     let has_folder = folder::shared_folder(sync).is_some_and(|it| it.problem.is_none());
     let is_behind = |member: &&Member| {
         let mut devices = sync.peers.values().filter(|it| it.member == member.id).peekable();
@@ -418,10 +434,14 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
                 !is_reached && (it.lacks > 0 || it.last_seen.is_none())
             })
     };
-    let is_for_all = part == ResultPart::Request;
     let others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
-    let recipients = others.filter(|it| it.removed.is_none() && (is_for_all || is_facilitator(it)));
-    let behind: Vec<&Member> = recipients.filter(is_behind).collect();
+    let mut behind: Vec<&Member> =
+        others.filter(|it| it.removed.is_none()).filter(is_behind).collect();
+    if behind.is_empty() || workspace.current_reviews().iter().all(|it| it.id != review.id) {
+        return None;
+    }
+    let part = ResultPart::of(workspace, review)?;
+    behind.retain(|it| part == ResultPart::Request || is_facilitator(it));
     let file = match behind.as_slice() {
         [] => return None,
         [one] => OfferedFile::new(workspace, one.id),
@@ -432,6 +452,7 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
     let headline = match part {
         ResultPart::Request => tr!("delivery-sign-request", names = names),
         ResultPart::Signature => tr!("delivery-signature", names = names),
+        ResultPart::DoneWork => tr!("delivery-done-work", names = names),
     };
     Some(DeliveryNote {
         headline,

@@ -2,7 +2,6 @@
 
 use egui::Ui;
 use muster_core::{
-    collect::delivery::{self, DeliveryNote},
     result::{remarks, sign_off},
     text::{i18n::tr, labels},
 };
@@ -14,10 +13,10 @@ use muster_system::local_time;
 
 use super::{PageState, ResultPage, ShownReview};
 use crate::{
-    page::{PageContext, remedies},
-    route::{Remedy, Route},
+    page::{PageContext, remedies, unsent},
+    route::Remedy,
     theme::{self, icon},
-    widgets::{Button, status, text},
+    widgets::{status, text},
 };
 
 /// Says when the review was signed, or why it isn't; empty while it is under way.
@@ -67,27 +66,5 @@ pub(super) fn ui(
             text::muted(ui, &notice.sentence);
         });
     }
-    draw_unsent(ui, cx, shown);
-}
-
-/// Offers a file for the members who get a request to sign or a signature in no other way.
-pub(super) fn draw_unsent(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, PageState>,
-    shown: ShownReview<'_>,
-) {
-    let note =
-        cx.synced_workspace().and_then(|it| delivery::describe_unsent_result(it, shown.review));
-    let Some(DeliveryNote { headline, sentence, file: Some(file) }) = note else { return };
-    ui.horizontal_wrapped(|ui| {
-        text::icon_in(ui, icon::INFO, 16.0, theme::colors(ui).info.ink);
-        text::strong(ui, &format!("{headline}."));
-        text::body(ui, &sentence);
-        if Button::secondary(&file.label).ui(ui).clicked() {
-            cx.route(Route::SaveBundleFor(file.recipient));
-        }
-        if Button::link(tr!("delivery-import")).ui(ui).clicked() {
-            cx.route(Route::OpenFile);
-        }
-    });
+    unsent::ui(ui, cx);
 }
