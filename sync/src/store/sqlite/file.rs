@@ -333,8 +333,10 @@ impl From<rusqlite::Error> for StoreError {
     fn from(err: rusqlite::Error) -> Self {
         use rusqlite::Error;
 
+        // “Disk I/O error” stands for dozens of causes, which only the extended code tells apart.
+        tracing::info!(%err, code = err.sqlite_extended_error_code(), "SQLite failed");
         let damaged = |what: &str| Self::Damaged { what: what.to_owned() };
-        let store_error = match err.sqlite_error_code() {
+        match err.sqlite_error_code() {
             Some(_)
                 if err.sqlite_error().is_some_and(|it| it.extended_code == SHARED_MEMORY_FULL) =>
             {
@@ -351,13 +353,11 @@ impl From<rusqlite::Error> for StoreError {
             Some(ErrorCode::Unknown | ErrorCode::ConstraintViolation | ErrorCode::TypeMismatch) => {
                 damaged("its tables are not as they were made")
             }
-            Some(_) => return Self::Io(io::Error::other(err)),
+            Some(_) => Self::Io(io::Error::other(err)),
             None if matches!(err, Error::InvalidPath(_) | Error::NulError(_)) => {
-                return Self::Io(io::Error::other(err));
+                Self::Io(io::Error::other(err))
             }
             None => damaged("a row is not as it was written"),
-        };
-        tracing::info!(%err, "SQLite failed");
-        store_error
+        }
     }
 }
