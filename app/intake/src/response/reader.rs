@@ -733,7 +733,9 @@ impl ResponseReader<'_> {
         let last = workspace.reviews.get(&response.review).zip(response.respondent);
         let last = last.map(|(review, it)| last_answers(workspace, review, it)).unwrap_or_default();
         let repeats_last = |answer: &ReceivedAnswer| {
-            last.get(&answer.question).is_some_and(|it| answer.entry.value.as_ref() == Some(it))
+            let AnswerEntry { value, note, .. } = &answer.entry;
+            last.get(&answer.question).is_some_and(|it| value.as_ref() == Some(it))
+                && note.as_deref().is_none_or(str::is_empty)
         };
         if response.answers.iter().all(repeats_last) {
             // Like an email without answers: the user says whether it means that nothing changed.
