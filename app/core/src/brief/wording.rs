@@ -286,7 +286,8 @@ impl Wording<'_> {
         tr!("brief-requirement-at", level = level, text = text)
     }
 
-    /// Returns the title of an action for the finding called `title`, if the framework suggests none.
+    /// Returns the title of an action for the finding called `title`, if the framework suggests
+    /// none.
     fn fix_without_advice(&self, title: &str) -> String {
         let question = self.question.filter(|_| self.finding.title.is_empty());
         match question.map(|it| self.framework.short_title(it)) {

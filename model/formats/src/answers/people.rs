@@ -81,7 +81,8 @@ pub(super) fn looks_like_name(text: &str) -> bool {
         && !columns::has_heading_word(text)
 }
 
-/// Returns the words of a name, with umlauts and accents as they are typed on a keyboard that has none.
+/// Returns the words of a name, with umlauts and accents as they are typed on a keyboard that has
+/// none.
 fn words_of_name(name: &str) -> BTreeSet<String> {
     let spell_out = |word: String| {
         let spellings = COMMON_WORDS.plain_spellings.iter();

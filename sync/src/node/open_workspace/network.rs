@@ -223,7 +223,8 @@ impl OpenWorkspace {
             let facilitators = self.workspace.members.values().filter(|it| is_facilitator(it));
             awaited.extend(facilitators.flat_map(Member::own_devices).map(|it| it.endpoint));
         }
-        // A restored device has admitted itself. Colleagues call it only once they have heard of it.
+        // A restored device has admitted itself. Colleagues call it only once they have heard of
+        // it.
         let mark = self.workspace.marks.get(&self.workspace.device);
         if mark.is_some_and(|it| is_newly_restored(it, clock::now())) {
             let peers = &self.synced.sync.peers;
