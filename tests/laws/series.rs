@@ -552,7 +552,10 @@ impl Series {
                 .insert(question.clone(), Judged { value: level, round: self.ledger.round });
             let value = Some(self.ledger.answer(&question, Said::Level(level)).value);
             let decision = Decision::Facilitator;
-            let reason = format!("{RESPONDENT} is right");
+            // A reason that names a respondent is never printed. Some series have none to name.
+            let workspace = self.snapshot();
+            let respondent = workspace.members.values().find(|it| it.name.starts_with(RESPONDENT));
+            let reason = respondent.map(|_| format!("{RESPONDENT} is right")).unwrap_or_default();
             self.commit(&Agree { review, question, value, decision, reason, dissent: Vec::new() });
         }
     }

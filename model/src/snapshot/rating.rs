@@ -268,6 +268,10 @@ impl Workspace {
         }
         let (agreement, ..) = review.dossier.agreed.get(question)?.first()?;
         let reason = agreement.reason.trim();
+        // The name of an erased person is no longer known here, so no reason can be cleared.
+        if self.members.values().any(|it| it.is_erased) {
+            return None;
+        }
         let mut names = self.members.values().flat_map(|it| words_of(&it.name));
         let has_name = names.any(|name| words_of(reason).any(|it| is_same_name(it, name)));
         (!reason.is_empty() && !has_name).then_some(reason)

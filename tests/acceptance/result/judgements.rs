@@ -126,6 +126,8 @@ fn the_reason_for_an_agreed_level_is_printed_unless_it_names_someone() {
             assert_eq!(text.contains("tried a restore."), is_printed, "{text}");
         }
     }
+    ana.ok(&["member", "erase", "Cem", "--yes"]);
+    assert!(!ana.ok(&["report", "-", "--full"]).contains("tried a restore."));
 }
 
 #[test]
