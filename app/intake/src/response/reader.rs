@@ -737,7 +737,7 @@ impl ResponseReader<'_> {
             last.get(&answer.question).is_some_and(|it| value.as_ref() == Some(it))
                 && note.as_deref().is_none_or(str::is_empty)
         };
-        if response.answers.iter().all(repeats_last) {
+        if !response.context.predates_review && response.answers.iter().all(repeats_last) {
             // Like an email without answers: the user says whether it means that nothing changed.
             response.answers.clear();
         } else {
