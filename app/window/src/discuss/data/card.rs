@@ -6,7 +6,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
-    brief::BriefCheck,
+    brief::{BriefCheck, describe_done_actions},
     discuss::discussion::{AgreementState, agreement_state},
     text::{
         i18n::tr,
@@ -51,6 +51,8 @@ pub struct AgreeCard {
     /// The level of an earlier check or judgement that counts until an answer is agreed, although
     /// the answers don't confirm it.
     pub standing_level: Option<OptionId>,
+    /// The reason that an earlier review gave for that level; may be empty.
+    pub standing_reason: String,
     /// Agreed answer of the last review.
     pub last_agreement: Option<String>,
     /// Respondents with an answer, and the level that they chose, if any. Holds the names even
@@ -97,16 +99,16 @@ impl AgreeCard {
         let agreed = review.dossier.agreed.get(question).and_then(|it| it.first());
         let chosen_levels = level_choices(workspace, review, question);
         let denied = scale.na == Permission::Deny;
+        let place = match last_level(workspace, review, question) {
+            Some(level) => tr!("agree-context", dimension = &comparison.dimension, level = level),
+            None => comparison.dimension.clone(),
+        };
+        let done = describe_done_actions(workspace, review, question).unwrap_or_default();
         Some(Self {
             id: question.clone(),
             levels: QuestionLevel::all(framework, node),
             has_named_levels: labels::has_named_levels(framework, node),
-            context: match last_level(workspace, review, question) {
-                Some(level) => {
-                    tr!("agree-context", dimension = &comparison.dimension, level = level)
-                }
-                None => comparison.dimension.clone(),
-            },
+            context: labels::join_filled(&[&place, &done], " · "),
             text: framework.localized(&node.text).to_owned(),
             agreed_level: match agreed.and_then(|(agreement, ..)| agreement.value.as_ref()) {
                 Some(AnswerValue::Option(level)) => Some(level.clone()),
@@ -117,6 +119,11 @@ impl AgreeCard {
                 .standing_level(question)
                 .filter(|_| agreement_state(workspace, review, question) == AgreementState::Open)
                 .cloned(),
+            standing_reason: review
+                .earlier_agreement(question)
+                .filter(|_| review.check_of(question).is_none())
+                .map(|it| it.agreement.reason.clone())
+                .unwrap_or_default(),
             na_why_not: denied.then_some(tr!("agree-no-na")),
             recorded_agreements: recorded_agreements(workspace, review, framework, node),
             last_agreement: last_agreement(workspace, review, framework, node),

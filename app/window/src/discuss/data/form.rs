@@ -38,23 +38,21 @@ pub struct AgreementForm {
 }
 
 impl AgreementForm {
-    /// Returns the form before any input: empty, with the level that stands from an earlier review,
-    /// or with the reason that was given for an exclusion.
+    /// Returns the form before any input: empty, with the level and reason that stand from an
+    /// earlier review, or with the reason that was given for an exclusion.
     pub fn proposed(card: &AgreeCard) -> Self {
         let Some(reason) = card.exclusion_reason.clone() else {
-            return Self {
-                choice: card.standing_level.clone().map(AgreementChoice::Level),
-                ..Self::default()
-            };
+            let Some(level) = card.standing_level.clone() else { return Self::default() };
+            let reason = card.standing_reason.clone();
+            return Self { choice: Some(AgreementChoice::Level(level)), reason, ..Self::default() };
         };
         Self { choice: Some(AgreementChoice::NotApplicable), reason, ..Self::default() }
     }
 
-    /// Changes the choice. The reason for an exclusion isn't kept for any other outcome.
+    /// Changes the choice. A proposed reason isn't kept for any other outcome.
     pub fn choose(&mut self, card: &AgreeCard, choice: Option<AgreementChoice>) {
-        if card.exclusion_reason.as_ref() == Some(&self.reason)
-            && choice != Some(AgreementChoice::NotApplicable)
-        {
+        let proposed = Self::proposed(card);
+        if self.reason == proposed.reason && choice != proposed.choice {
             self.reason.clear();
         }
         self.choice = choice;
