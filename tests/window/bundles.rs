@@ -19,7 +19,7 @@ use muster_sync::{
         command::{CommandError, ExportedFile, ImportedBundle},
         state::NodeState,
     },
-    replica::BundleSummary,
+    replica::{BundleSender, BundleSummary},
 };
 use muster_window::{
     app::App,
@@ -152,6 +152,27 @@ fn a_wrong_passphrase_can_be_corrected() {
     assert!(shows(&window, "+14 answers, 2 people, 1 conflict"));
 
     assert!(fake_node.requested()[1].ends_with("passphrase: Some(Passphrase(…)), mode: Apply }"));
+}
+
+#[test]
+fn a_file_that_left_changes_out_offers_one_that_requests_them() {
+    let (mut window, fake_node) = open_people_page();
+    let workspace = fake_node::workspace_id(1);
+    let (_folder, path) = write_bundle(workspace);
+    drop_file(&mut window, &path);
+    wait_for(&mut window, "This file is protected by a passphrase");
+    type_passphrase(&mut window, "Passphrase", PASSPHRASE);
+    press(&mut window, "Import");
+    let state = node_state();
+    let mut members = state.workspaces[&workspace].workspace.members.values();
+    let member = members.find(|it| it.name == "Jonas Weber").unwrap().id;
+    let summary =
+        BundleSummary { sender: Some(BundleSender { member, has_more: true }), ..summary() };
+    reply::<ImportBundle>(&mut window, &fake_node, Ok(ImportedBundle { workspace, summary }));
+    assert!(shows_text(&window, "This device is missing changes that Jonas Weber has"));
+    press(&mut window, "Save file for Jonas Weber");
+    let requested = fake_node.requested();
+    assert!(requested[1].contains(&format!("recipient: Some({member:?})")), "{requested:?}");
 }
 
 #[test]
