@@ -403,6 +403,19 @@ impl Node {
     pub fn is_question(&self) -> bool {
         self.assessable && self.status == NodeStatus::Live
     }
+
+    /// Returns the questions at and below this node, in the order of the framework.
+    pub fn questions(&self) -> Vec<&Self> {
+        let mut questions = Vec::new();
+        let mut to_visit = vec![self];
+        while let Some(node) = to_visit.pop() {
+            if node.is_question() {
+                questions.push(node);
+            }
+            to_visit.extend(node.children.iter().rev());
+        }
+        questions
+    }
 }
 
 /// Kind of answer that an open question accepts.

@@ -17,10 +17,7 @@ use super::{
     BriefSource, EarlierSource, ScoredReview, Statement, Trend, headline,
     scores::{ScoreFormat, with_sign},
 };
-use crate::{
-    setup::framework::questions_below,
-    text::{i18n::tr, labels},
-};
+use crate::text::{i18n::tr, labels};
 
 /// A question that is rated otherwise than last time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -195,7 +192,7 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
 
 /// Returns whether more than half of the ratings below `node` are the lead's judgement.
 pub(super) fn is_mostly_judged(source: &BriefSource<'_>, node: &Node) -> bool {
-    let mut rated = questions_below(node);
+    let mut rated = node.questions();
     rated.retain(|question| {
         source.now.outcome.questions.get(&question.id).is_some_and(|it| it.option.is_some())
     });
@@ -211,7 +208,7 @@ pub(super) fn is_rise_borrowed(source: &BriefSource<'_>, node: &Node) -> bool {
     let mut borrowed = Exact::zero();
     let mut rest = Exact::zero();
     let mut has_unanswered = false;
-    for id in questions_below(node).into_iter().map(|it| &it.id) {
+    for id in node.questions().into_iter().map(|it| &it.id) {
         let outcome = source.now.outcome.questions.get(id);
         has_unanswered |= outcome.is_some_and(|it| it.value == QuestionValue::Blank);
         let parts = before.causes.questions.get(id).into_iter().flat_map(|it| &it.parts);
@@ -225,8 +222,7 @@ pub(super) fn is_rise_borrowed(source: &BriefSource<'_>, node: &Node) -> bool {
     if is_unexplained {
         // No rating has risen, so the score did because a weak subject has lost its answers, or one
         // was guessed.
-        let has_judgement =
-            questions_below(node).iter().any(|it| source.judgements.contains(&it.id));
+        let has_judgement = node.questions().iter().any(|it| source.judgements.contains(&it.id));
         borrowed > Exact::zero() || has_unanswered || has_judgement
     } else if has_unanswered {
         &borrowed + &lift_by_silence(source, node).unwrap_or_else(Exact::zero) > rest
@@ -243,7 +239,7 @@ fn lift_by_silence(source: &BriefSource<'_>, node: &Node) -> Option<Exact> {
     let earlier = previous.result.as_ref()?;
     let mut kept = Vec::new();
     let mut dropped = Vec::new();
-    for id in questions_below(node).into_iter().map(|it| &it.id) {
+    for id in node.questions().into_iter().map(|it| &it.id) {
         let Some(QuestionValue::Value { value: Some(value), .. }) =
             earlier.questions.get(id).map(|it| &it.value)
         else {

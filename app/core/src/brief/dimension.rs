@@ -23,7 +23,6 @@ use serde::Serialize;
 use super::{Brief, ScoredReview, context, explanation::format_rating, findings, fix_title};
 use crate::{
     brief::source_numbers,
-    setup::framework::questions_below,
     text::{i18n::tr, labels},
 };
 
@@ -109,7 +108,7 @@ impl DimensionRatings {
         let mut questions = Vec::new();
         for child in &dimension.children {
             let group = describer.describe_group(child);
-            let below = questions_below(child).into_iter();
+            let below = child.questions().into_iter();
             questions.extend(below.filter_map(|it| describer.describe_question(it, &group)));
         }
         if dimension.is_question() {
@@ -309,7 +308,7 @@ pub(super) fn list_figures(now: ScoredReview<'_>, node: Option<&NodeId>) -> Vec<
 pub fn own_dimension(workspace: &Workspace, review: &Review) -> Option<NodeId> {
     let me = workspace.me.filter(|_| !workspace.is_facilitating())?;
     let count = |dimension: &Node| {
-        let questions = questions_below(dimension).into_iter();
+        let questions = dimension.questions().into_iter();
         let answers = questions.filter_map(|it| review.answer_of(me, &it.id));
         answers.filter(|it| it.value.option().is_some()).count()
     };

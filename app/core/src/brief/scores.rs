@@ -309,7 +309,7 @@ impl ScoreReader<'_> {
     fn row(&self, node: &Node) -> Option<ScoreRow> {
         let ScoredReview { review, framework, inputs, outcome } = self.source.now;
         let main = outcome.measures.iter().find(|it| it.node.as_ref() == Some(&node.id))?;
-        let questions = crate::setup::framework::questions_below(node);
+        let questions = node.questions();
         questions.iter().find(|it| inputs.asks(framework, it))?;
         let value_in = |outcome: &ReviewOutcome| {
             let mut all = outcome.measures.iter();

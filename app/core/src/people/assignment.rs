@@ -19,13 +19,10 @@ use muster_scoring::{
     framework::{Framework, Node},
 };
 
-use crate::{
-    setup::framework::questions_below,
-    text::{
-        duration::Workload,
-        i18n::tr,
-        labels::{self, list_some},
-    },
+use crate::text::{
+    duration::Workload,
+    i18n::tr,
+    labels::{self, list_some},
 };
 
 /// Largest number of dimensions or questions that a sentence names.
@@ -45,7 +42,7 @@ fn describe(framework: &Framework, nodes: &BTreeSet<NodeId>) -> String {
     let mut names = Vec::new();
     let mut partial = 0;
     for dimension in framework.dimensions() {
-        let all = required_questions(framework, &questions_below(dimension));
+        let all = required_questions(framework, &dimension.questions());
         let title = framework.short_title(dimension);
         match all.iter().filter(|it| questions.iter().any(|own| own.id == it.id)).count() {
             0 => {}
@@ -99,7 +96,7 @@ pub fn further_shares(framework: &Framework, review: &Review) -> Vec<(Share, Str
     let dimensions = framework.dimensions();
     let mut shares = Vec::new();
     for dimension in dimensions {
-        if !review.settings.asked_among(framework, questions_below(dimension)).is_empty() {
+        if !review.settings.asked_among(framework, dimension.questions()).is_empty() {
             let label = tr!("collect-add-dimension", title = framework.short_title(dimension));
             shares.push((Share::Chosen(vec![dimension.id.clone()]), label));
         }
@@ -258,7 +255,7 @@ pub fn name_questions(framework: &Framework, review: &Review, questions: &[NodeI
     let mut whole = Vec::new();
     let mut single = Vec::new();
     for dimension in framework.dimensions() {
-        let asked = review.settings.asked_among(framework, questions_below(dimension));
+        let asked = review.settings.asked_among(framework, dimension.questions());
         let (named, others): (Vec<&Node>, Vec<&Node>) = required_questions(framework, &asked)
             .into_iter()
             .partition(|it| questions.contains(&it.id));

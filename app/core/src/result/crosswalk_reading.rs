@@ -22,10 +22,7 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use crate::{
-    setup::framework::questions_below,
-    text::{explain, i18n::tr, labels},
-};
+use crate::text::{explain, i18n::tr, labels};
 
 /// A review in the categories of another framework.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -119,7 +116,7 @@ impl CrosswalkReading {
             return None;
         }
         let asked: BTreeSet<&NodeId> = review.questions(own).iter().map(|it| &it.id).collect();
-        links.retain(|link| questions_below(link.node).iter().any(|it| asked.contains(&it.id)));
+        links.retain(|link| link.node.questions().iter().any(|it| asked.contains(&it.id)));
         let mut sources: Vec<&str> = Vec::new();
         for source in links.iter().flat_map(|it| &it.sources) {
             if !sources.contains(source) {
@@ -218,7 +215,7 @@ impl AnswerReader<'_> {
     fn read_category(&self, category: &RelatedCategory<'_>) -> CategoryReading {
         let mut answers = Vec::new();
         for link in &category.links {
-            let questions = questions_below(link.node).into_iter();
+            let questions = link.node.questions().into_iter();
             let asked = questions.filter(|it| self.asked.contains(&it.id));
             answers.extend(asked.map(|it| self.read_answer(link, it)));
         }

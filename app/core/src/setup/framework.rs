@@ -50,7 +50,7 @@ impl<'a> FrameworkView<'a> {
         let dimensions = framework.dimensions().iter().map(|it| DimensionView {
             id: &it.id,
             title: framework.localized(&it.text),
-            questions: questions_below(it).len(),
+            questions: it.questions().len(),
         });
         let ladder = pack.ladders.iter().find(|it| it.at == RulePlace::Root);
         let tiers = ladder.into_iter().flat_map(|it| &it.rungs).map(|it| TierView {
@@ -102,10 +102,8 @@ pub struct LevelView<'a> {
 impl<'a> QuestionView<'a> {
     /// Describes all questions of `framework`, in their order.
     pub fn all(framework: &'a Framework) -> Vec<Self> {
-        let below = |dimension| {
-            questions_below(dimension)
-                .into_iter()
-                .map(move |it| Self::new(framework, dimension, it))
+        let below = |dimension: &'a Node| {
+            dimension.questions().into_iter().map(move |it| Self::new(framework, dimension, it))
         };
         framework.dimensions().iter().flat_map(below).collect()
     }
@@ -135,17 +133,4 @@ impl<'a> QuestionView<'a> {
             levels,
         }
     }
-}
-
-/// Returns the questions at and below `top`, in the order of the framework.
-pub fn questions_below(top: &Node) -> Vec<&Node> {
-    let mut out = Vec::new();
-    let mut to_visit = vec![top];
-    while let Some(node) = to_visit.pop() {
-        if node.is_question() {
-            out.push(node);
-        }
-        to_visit.extend(node.children.iter().rev());
-    }
-    out
 }

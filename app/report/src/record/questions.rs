@@ -185,7 +185,7 @@ pub(super) fn gather_questions(source: ReportSource<'_>) -> Vec<QuestionFacts> {
     let mut known = BTreeSet::new();
     let mut out = Vec::new();
     for dimension in framework.dimensions() {
-        for node in muster_core::setup::framework::questions_below(dimension) {
+        for node in dimension.questions() {
             known.insert(node.id.clone());
             let facts = reader.question_facts(&node.id, Some(dimension));
             if framework.is_asked(node, &baselines) || has_content(&facts) {

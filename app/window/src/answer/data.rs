@@ -7,10 +7,7 @@ mod fields;
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{MemberId, NodeId, ReviewId, WorkspaceId};
-use muster_core::{
-    setup::framework::questions_below,
-    text::{i18n::tr, labels, promise, refusal},
-};
+use muster_core::text::{i18n::tr, labels, promise, refusal};
 use muster_model::{
     control::ReviewState,
     rights::{Permission, refusal::Refusal},
@@ -421,7 +418,7 @@ fn answer_lines(
 ) -> Vec<AnswerLine> {
     let mut lines = Vec::new();
     for dimension in context.framework.dimensions() {
-        let mut questions = questions_below(dimension);
+        let mut questions = dimension.questions();
         questions.retain(|it| listed.contains(&it.id));
         let rows: Vec<AnswerRow> =
             questions.iter().map(|it| AnswerRow::new(context, it, flagged)).collect();

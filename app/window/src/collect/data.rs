@@ -108,7 +108,7 @@ impl CollectContext<'_> {
 
     fn dimensions(&self) -> Vec<(NodeId, String)> {
         let asked = self.framework.dimensions().iter().filter(|dimension| {
-            let questions = muster_core::setup::framework::questions_below(dimension);
+            let questions = dimension.questions();
             !self.review.settings.asked_among(self.framework, questions).is_empty()
         });
         asked.map(|it| (it.id.clone(), self.framework.localized(&it.text).to_owned())).collect()

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use egui::Ui;
 use muster_base::ids::NodeId;
-use muster_core::{people::assignment, setup::framework::questions_below, text::i18n::tr};
+use muster_core::{people::assignment, text::i18n::tr};
 use muster_model::{review::LeaveOut, rights::Permission, snapshot::Review};
 use muster_scoring::framework::Framework;
 
@@ -91,7 +91,7 @@ fn draw_ticks(ui: &mut Ui, framework: &Framework, review: &Review, form: &mut Le
     ui.spacing_mut().item_spacing.y = theme::XS;
     for dimension in framework.dimensions() {
         let title = framework.short_title(dimension);
-        let mut questions = review.settings.asked_among(framework, questions_below(dimension));
+        let mut questions = review.settings.asked_among(framework, dimension.questions());
         questions.retain(|it| {
             it.scale.is_some()
                 && framework.check_dispensable(it).is_ok()

@@ -15,7 +15,6 @@ use crate::{
     import::mapping::{
         CellReading, MappedCell, MappedRow, Offer, Selector, SelectorState, WordGroup, one_line,
     },
-    setup::framework::questions_below,
     text::{i18n::tr, labels},
 };
 
@@ -585,9 +584,7 @@ impl TableImport {
 
     /// Returns the scale of a question, or that of the first question of a group.
     pub(super) fn scale(&self, id: &NodeId) -> Option<&Scale> {
-        questions_below(self.framework.node(id)?)
-            .into_iter()
-            .find_map(|it| self.framework.scale_of(it))
+        self.framework.node(id)?.questions().into_iter().find_map(|it| self.framework.scale_of(it))
     }
 
     /// Returns everything that a value for `question` can be mapped to.

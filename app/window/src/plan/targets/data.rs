@@ -8,7 +8,6 @@ use muster_core::{
     brief::Brief,
     charts::scores::{ScoreChart, ScoreChartRow},
     people::assignment::count_selected,
-    setup::framework::questions_below,
     text::{i18n::tr, labels},
 };
 use muster_model::snapshot::{Review, Workspace};
@@ -186,7 +185,7 @@ pub fn question_targets(
     dimension: &Node,
 ) -> Vec<TargetRow> {
     let inherited_targets = review.inputs.as_ref().map(|it| it.targets.clone()).unwrap_or_default();
-    let asked = review.settings.asked_among(framework, questions_below(dimension)).into_iter();
+    let asked = review.settings.asked_among(framework, dimension.questions()).into_iter();
     asked
         .filter(|it| it.scale.is_some())
         .map(|node| {
