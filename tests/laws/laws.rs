@@ -7,7 +7,9 @@ use muster_base::{
     exact::Exact,
     ids::{MemberId, NodeId},
 };
-use muster_core::brief::{Brief, EarlierSource, ObservationSource, Statement, Trend};
+use muster_core::brief::{
+    Brief, DimensionRatings, EarlierSource, ObservationSource, Statement, Trend,
+};
 use muster_model::{
     content::retrospect::{Cause, Causes},
     snapshot::Workspace,
@@ -504,6 +506,15 @@ pub(crate) fn signed_stays_as_signed(workspace: &Workspace, round: &Round) {
         "law 7: {} reads differently",
         review.title
     );
+}
+
+/// Returns the earlier ratings that the full report of `round` prints beside its own.
+pub(crate) fn earlier_ratings(workspace: &Workspace, round: &Round) -> Vec<String> {
+    let review = &workspace.reviews[&round.review];
+    let describe = |id| DimensionRatings::new(workspace, review, &round.brief, id);
+    let dimensions = round.ledger.framework.dimensions().iter().filter_map(|it| describe(&it.id));
+    let ratings = dimensions.flat_map(|it| it.questions).map(|it| it.before);
+    ratings.filter(|it| !it.is_empty()).collect()
 }
 
 fn no_deliverable_says_who_answered_what(

@@ -206,8 +206,19 @@ impl Series {
 
     /// Takes an import out, or adds a workbook that belongs between two reviews.
     fn change_the_past(&mut self, rounds: &mut Vec<Round>) {
+        let workspace = self.snapshot();
+        let mut printed: Vec<_> =
+            rounds.iter().map(|it| laws::earlier_ratings(&workspace, it)).collect();
+        for review in rounds.iter().map(|it| &workspace.reviews[&it.review]) {
+            let compared = workspace.compared_review(review).map(|it| it.id);
+            let previous = workspace.previous_result(review).map(|it| it.id);
+            assert_eq!(compared, previous, "law 7: a correction has ended the comparison");
+        }
         if rounds[0].ledger.is_imported {
             self.write([Edit::RemoveReview(rounds.remove(0).review)]);
+            printed.remove(0);
+            // The ratings of the import are gone with it.
+            printed[0].clear();
         } else if self.rng.once_in(3) {
             self.ledger.round += 1;
             let day = self.rng.one_of(rounds).unwrap().ledger.day;
@@ -216,8 +227,9 @@ impl Series {
         let last = rounds.last().unwrap().review;
         self.read_list(last);
         let workspace = self.snapshot();
-        for round in rounds {
+        for (round, printed) in rounds.iter().zip(printed) {
             laws::signed_stays_as_signed(&workspace, round);
+            assert_eq!(laws::earlier_ratings(&workspace, round), printed, "law 7: earlier ratings");
             let review = &workspace.reviews[&round.review];
             assert_eq!(muster_core::brief::list_differences(&workspace, review), [""; 0]);
         }

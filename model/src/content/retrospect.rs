@@ -24,6 +24,10 @@ pub struct Retrospect {
     /// Its answers to featured questions that take a number.
     pub figures: BTreeMap<NodeId, Exact>,
     pub causes: Causes,
+    /// For each dimension and group in which questions have lost their ratings: the levels that the
+    /// others seem to have gained by that, in all. Empty if 0.4.0 stored the comparison.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub lifts_by_silence: BTreeMap<NodeId, Exact>,
     /// Whether the previous review used another edition of the framework.
     pub has_other_edition: bool,
     /// Number of people who answered in the previous review; 0 if that is unknown.

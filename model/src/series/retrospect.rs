@@ -5,8 +5,14 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use muster_base::ids::{NodeId, ReviewId};
-use muster_scoring::{framework::Framework, score::QuestionValue};
+use muster_base::{
+    exact::Exact,
+    ids::{NodeId, ReviewId},
+};
+use muster_scoring::{
+    framework::{Framework, Node},
+    score::QuestionValue,
+};
 
 use super::causes::ComparedAnswers;
 use crate::{
@@ -23,17 +29,35 @@ impl Workspace {
     /// Returns the retrospect that deliverables of `review` show; `None` for the first review of a
     /// series.
     pub fn retrospect(&self, review: &Review) -> Option<Arc<Retrospect>> {
+        match self.signed_retrospect(review) {
+            Some(stored) => Some(Arc::clone(stored)),
+            // It is unsigned, there was nothing to store, or it was imported and signed later.
+            None => self.look_back(review, &self.results_known_to(review)).map(Arc::new),
+        }
+    }
+
+    /// Returns the review that deliverables of `review` compare it with, for details that the
+    /// retrospect doesn't hold. `None` if there was none, or it has been removed since the signature.
+    pub fn compared_review<'a>(&'a self, review: &'a Review) -> Option<&'a Review> {
+        let mut earlier = self.results_known_to(review);
+        if let Some(stored) = self.signed_retrospect(review) {
+            // The retrospect has no id for it, since a copy in another workspace has other ids.
+            earlier.retain(|it| {
+                it.as_of == stored.previous.day && it.is_imported() == stored.imported.is_some()
+            });
+        }
+        earlier.pop()
+    }
+
+    /// Returns the earlier results, without those that were imported after `review` was signed.
+    fn results_known_to<'a>(&'a self, review: &'a Review) -> Vec<&'a Review> {
         let mut earlier = self.earlier_results(review);
         if let Some(signature) = self.covering_signature(review) {
-            if let Some(stored) = self.signed_retrospect(review) {
-                return Some(Arc::clone(stored));
-            }
-            // There was nothing to store, or the review was imported and signed later.
             let before = self.events.iter().take_while(|it| it.op != signature.op);
             let known: BTreeSet<ReviewId> = before.map(|it| ReviewId::of_op(it.op)).collect();
             earlier.retain(|it| known.contains(&it.id));
         }
-        self.look_back(review, &earlier).map(Arc::new)
+        earlier
     }
 
     fn signed_retrospect<'a>(&'a self, review: &'a Review) -> Option<&'a Arc<Retrospect>> {
@@ -66,6 +90,8 @@ impl Workspace {
         let earlier_judgements = &self.lead_judgements(previous);
         let judgements = &self.lead_judgements(review);
         let before = ComparedAnswers::of(self, previous, earlier_judgements)?;
+        let after = ComparedAnswers::of(self, review, judgements)?;
+        let lift = |node: &Node| Some((node.id.clone(), lift_by_silence(before, after, node)?));
         // In reverse, so that the first measure of each node remains.
         let measures = before.outcome.measures.iter().rev();
         let scores = measures
@@ -83,8 +109,9 @@ impl Workspace {
             previous: self.past_result(previous)?,
             scores: scores.collect(),
             figures: before.framework.pack().featured.iter().filter_map(figure).collect(),
-            causes: Causes::new(before, ComparedAnswers::of(self, review, judgements)?),
-            has_other_edition: before.framework.hash() != self.framework_of(review)?.hash(),
+            causes: Causes::new(before, after),
+            lifts_by_silence: after.framework.nodes().into_iter().filter_map(lift).collect(),
+            has_other_edition: before.framework.hash() != after.framework.hash(),
             people: if previous.is_imported() { 0 } else { before.outcome.coverage.people },
             follows_copy: previous.origin().is_some() && review.origin().is_none(),
             imported: previous.is_imported().then(|| {
@@ -121,6 +148,36 @@ impl PastResult {
             score: overall.and_then(|it| Some((it.measure.clone(), it.value.clone()?))),
         })
     }
+}
+
+/// Returns the levels that the questions below `node` seem to have gained in all, because weaker
+/// ones have lost their ratings. `None` unless some have lost theirs and some have kept it.
+fn lift_by_silence(
+    before: ComparedAnswers<'_>,
+    after: ComparedAnswers<'_>,
+    node: &Node,
+) -> Option<Exact> {
+    let mut kept = Vec::new();
+    let mut dropped = Vec::new();
+    for id in node.questions().into_iter().map(|it| &it.id) {
+        let Some(QuestionValue::Value { value: Some(value), .. }) =
+            before.outcome.questions.get(id).map(|it| &it.value)
+        else {
+            continue;
+        };
+        let level = before.framework.as_level_number(id, value);
+        match after.outcome.questions.get(id).map(|it| &it.value) {
+            Some(QuestionValue::Blank) => dropped.push(level),
+            Some(QuestionValue::Value { .. }) => kept.push(level),
+            Some(QuestionValue::NotApplicable) | None => {}
+        }
+    }
+    if kept.is_empty() || dropped.is_empty() {
+        return None;
+    }
+    let all: Exact = kept.iter().chain(&dropped).sum();
+    let mean = all.checked_div(&Exact::count(kept.len() + dropped.len()))?;
+    Some(kept.iter().map(|it| it - &mean).sum())
 }
 
 /// Returns the value of [`Retrospect::about`]. A version may have the same inputs as the one before

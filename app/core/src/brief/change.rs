@@ -224,37 +224,11 @@ pub(super) fn is_rise_borrowed(source: &BriefSource<'_>, node: &Node) -> bool {
         // was guessed.
         let has_judgement = node.questions().iter().any(|it| source.judgements.contains(&it.id));
         borrowed > Exact::zero() || has_unanswered || has_judgement
-    } else if has_unanswered {
-        &borrowed + &lift_by_silence(source, node).unwrap_or_else(Exact::zero) > rest
+    } else if let Some(lift) = before.lifts_by_silence.get(&node.id) {
+        &borrowed + lift > rest
     } else {
         borrowed > rest
     }
-}
-
-/// Returns the levels that the subjects below `node` seem to have gained in all, because weaker
-/// ones have lost their ratings.
-fn lift_by_silence(source: &BriefSource<'_>, node: &Node) -> Option<Exact> {
-    let previous = source.workspace.previous_result(source.now.review)?;
-    let framework = source.workspace.framework_of(previous)?;
-    let earlier = previous.result.as_ref()?;
-    let mut kept = Vec::new();
-    let mut dropped = Vec::new();
-    for id in node.questions().into_iter().map(|it| &it.id) {
-        let Some(QuestionValue::Value { value: Some(value), .. }) =
-            earlier.questions.get(id).map(|it| &it.value)
-        else {
-            continue;
-        };
-        let level = framework.as_level_number(id, value);
-        match source.now.outcome.questions.get(id).map(|it| &it.value) {
-            Some(QuestionValue::Blank) => dropped.push(level),
-            Some(QuestionValue::Value { .. }) => kept.push(level),
-            Some(QuestionValue::NotApplicable) | None => {}
-        }
-    }
-    let all: Exact = kept.iter().chain(&dropped).sum();
-    let mean = all.checked_div(&Exact::count(kept.len() + dropped.len()))?;
-    Some(kept.iter().map(|it| it - &mean).sum())
 }
 
 /// States each of `causes` with its part of the change from `before` to `outcome`. The printed

@@ -157,7 +157,7 @@ struct Describer<'a> {
 
 impl<'a> Describer<'a> {
     fn new(workspace: &'a Workspace, now: ScoredReview<'a>, brief: &'a Brief) -> Self {
-        let previous = workspace.previous_result(now.review).filter(|_| brief.trend.len() > 1);
+        let previous = workspace.compared_review(now.review).filter(|_| brief.trend.len() > 1);
         let before = previous.and_then(|it| ScoredReview::new(workspace, it));
         let successors = before.map(|it| editions::unique_successors(it.framework, now.framework));
         let predecessors = successors.into_iter().flatten().map(|(old, new)| (new, old)).collect();

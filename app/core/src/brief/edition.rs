@@ -9,7 +9,7 @@ use crate::{setup::defaults, text::i18n::tr};
 /// framework.
 pub(super) fn describe_new_rule(source: &BriefSource<'_>) -> Option<String> {
     let before = source.before.as_ref().filter(|_| headline::has_result(source.now))?;
-    let previous = source.workspace.review_before(source.now.review)?;
+    let previous = source.workspace.compared_review(source.now.review)?;
     let earlier = source.workspace.framework_of(previous)?;
     let is_shipped = defaults::newer_edition(earlier).is_some();
     let has_moved = before.has_other_edition && before.causes.of_tier.contains(&Cause::Rules);

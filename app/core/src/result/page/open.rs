@@ -227,7 +227,7 @@ impl OpenItem {
 /// Returns whether `finding` only names a gap that the previous review had at the same level. It
 /// has moved up among the worst, and “new” would say that something went wrong since.
 fn is_known_gap(source: &PageSource<'_>, finding: &ListedFinding) -> bool {
-    let previous = source.workspace.previous_result(source.review);
+    let previous = source.workspace.compared_review(source.review);
     let Some((previous, framework)) =
         previous.and_then(|it| Some((it, source.workspace.framework_of(it)?)))
     else {

@@ -74,7 +74,7 @@ fn name_forgotten_gaps(source: &PageSource<'_>) -> Option<String> {
     });
     // The previous review is loaded only if it is needed.
     unrated.first()?;
-    let previous = workspace.previous_result(review)?;
+    let previous = workspace.compared_review(review)?;
     let mut names = Vec::new();
     for gap in previous.standings_for_findings(workspace.framework_of(previous)?) {
         if gap.severity() >= Some(Severity::High)

@@ -147,6 +147,6 @@ pub(super) fn state_headline(source: &PageSource<'_>, month: Option<&str>) -> St
 fn had_tier(source: &PageSource<'_>, tier: &str) -> bool {
     let [.., before, _] = source.brief.trend.as_slice() else { return false };
     let is_imported =
-        source.workspace.previous_result(source.review).is_some_and(Review::is_imported);
+        source.workspace.compared_review(source.review).is_some_and(Review::is_imported);
     before.tier.as_deref() == Some(tier) && !is_imported
 }
