@@ -3,12 +3,17 @@
 //! Keys on this page: digits choose a level, Enter records, `F` switches the full screen, F4 opens
 //! the details.
 
+use std::sync::Arc;
+
 use egui::Key;
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_base::ids::EditId;
 use muster_core::navigation::screen::Screen;
 use muster_model::{
-    content::agreement::Agreement,
+    content::{
+        agreement::Agreement,
+        last_ratings::{LastRating, LastingAgreement},
+    },
     control::{
         ReviewState,
         op::{Role, Secrecy},
@@ -463,5 +468,22 @@ fn the_reason_for_an_exclusion_is_offered_and_recorded_only_with_it() {
             press_key(&mut window, *key);
         }
         assert_eq!(fake_node.requested()[0].contains("No premises"), is_recorded);
+    }
+}
+
+#[test]
+fn the_reason_of_a_lasting_agreement_is_offered_and_recorded_only_with_its_level() {
+    for (keys, is_recorded) in [(&[Key::Enter][..], true), (&[Key::Num4, Key::Enter], false)] {
+        let mut test_review = with_agreement(revealed().answer(JONAS, QUESTION, level(5)));
+        let review = &mut test_review.review;
+        let (agreement, by, at) = review.dossier.agreed[&node_id(QUESTION)][0].clone();
+        let agreed = Some(LastingAgreement { agreement, by, at, since: "Spring".to_owned() });
+        let last = LastRating { agreed, ..LastRating::default() };
+        Arc::make_mut(&mut review.earlier).ratings.insert(node_id(QUESTION), last);
+        let (mut window, fake_node) = open_page(test_review.rate_the_rest());
+        for key in keys {
+            press_key(&mut window, *key);
+        }
+        assert_eq!(fake_node.requested()[0].contains("has not met since spring"), is_recorded);
     }
 }

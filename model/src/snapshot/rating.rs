@@ -211,6 +211,15 @@ impl Review {
         self.earlier_agreement(question)?.agreement.value.as_ref()?.option()
     }
 
+    /// Returns the reason that an earlier review agreed on for the [standing
+    /// level](Self::standing_level) of `question`; empty if there is none.
+    pub fn standing_reason(&self, question: &NodeId) -> &str {
+        match self.earlier_agreement(question) {
+            Some(earlier) if self.check_of(question).is_none() => &earlier.agreement.reason,
+            _ => "",
+        }
+    }
+
     /// Returns whether an answer has changed since the earlier check of `question`, and not all of
     /// them confirm it.
     pub fn contradicts_earlier_check(&self, question: &NodeId) -> bool {

@@ -66,9 +66,9 @@ pub(crate) struct Args {
     /// Kind of agreement [default: it follows from who disagrees]
     #[arg(long, value_enum)]
     kind: Option<DecisionKind>,
-    /// Reason for the agreement; reports print it unless it names a member
-    #[arg(long, default_value = "")]
-    reason: String,
+    /// Reason for the agreement; reports print it unless it names a member [default: last time's, if the level stays]
+    #[arg(long)]
+    reason: Option<String>,
     /// Member who disagrees, with their reason; can be repeated
     #[arg(long, value_name = "NAME: WORDS")]
     dissent: Vec<String>,
@@ -111,6 +111,9 @@ pub(super) async fn run(
                 Some(value) => format!("{name}: {value}, {how}"),
                 None => format!("{name}: {how}"),
             })?;
+            if args.reason.is_none() && !agreement.reason.is_empty() {
+                out.line(format!("Reason, as last time: {}", agreement.reason))?;
+            }
         }
     }
     if context.review.check_of(&question.id).is_some() {
@@ -143,13 +146,21 @@ fn intent(args: &Args, context: &ReviewContext, question: &Node) -> Result<Agree
         (None, Some(reason)) => Some(AnswerValue::NotApplicable { reason: reason.clone() }),
         (None, None) => None,
     };
+    let standing = context.review.standing_level(&question.id);
+    let reason = match &args.reason {
+        Some(reason) => reason,
+        None if standing.is_some() && value.as_ref().and_then(AnswerValue::option) == standing => {
+            context.review.standing_reason(&question.id)
+        }
+        None => "",
+    };
     let dissent = args.dissent.iter().map(|it| parse_dissent(context, it));
     Ok(Agree {
         review: context.review.id,
         question: question.id.clone(),
         value,
         decision: args.kind.map_or(suggested, Decision::from),
-        reason: args.reason.clone(),
+        reason: reason.to_owned(),
         dissent: dissent.collect::<Result<_, _>>()?,
     })
 }

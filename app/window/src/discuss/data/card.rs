@@ -119,11 +119,7 @@ impl AgreeCard {
                 .standing_level(question)
                 .filter(|_| agreement_state(workspace, review, question) == AgreementState::Open)
                 .cloned(),
-            standing_reason: review
-                .earlier_agreement(question)
-                .filter(|_| review.check_of(question).is_none())
-                .map(|it| it.agreement.reason.clone())
-                .unwrap_or_default(),
+            standing_reason: review.standing_reason(question).to_owned(),
             na_why_not: denied.then_some(tr!("agree-no-na")),
             recorded_agreements: recorded_agreements(workspace, review, framework, node),
             last_agreement: last_agreement(workspace, review, framework, node),
