@@ -266,11 +266,11 @@ fn answers_that_changed_after_the_agreement_are_named() {
     let mut test_review = with_agreement(disagreement());
     let jonas = person(&test_review.workspace, JONAS);
     let lane = test_review.review.lanes.get_mut(&jonas).unwrap();
-    let answers = std::sync::Arc::make_mut(&mut lane.answers);
+    let answers = Arc::make_mut(&mut lane.answers);
     let current = &mut answers.get_mut(&node_id(QUESTION)).unwrap().now;
     current.change = EditId::from_bytes([77; 32]); // an edit that the agreement doesn't know
     current.answer = Some(Answer::new(AnswerValue::DontKnow).into());
-    lane.counted = std::sync::Arc::clone(&lane.answers);
+    lane.counted = Arc::clone(&lane.answers);
     let (window, _) = open_page(test_review);
     let changed = "Answer changed since: Jonas Weber";
     assert!(shows_text(&window, changed));
