@@ -111,7 +111,7 @@ fn review_again(mut mara: User) {
     let page = board::read_page(&mut mara);
     board::assert_says(
         &page,
-        &["The gate stands open at night", "We checked 1 before this review"],
+        &["The gate stands open at night", "We checked one rating before this review"],
     );
     assert!(!page.contains(SUMMARY), "{page}");
     let review = mara.workspace().current_review().unwrap();

@@ -60,9 +60,15 @@ board-rated-imported = Importierte Bewertungen für { $n ->
 board-rated-groups = Importierte Werte für ganze Gruppen, Stand { $month }
 board-n-unanswered = { $n } unbeantwortet oder unbekannt
 board-checked-none = Antworten sind Selbstauskünfte.
-board-checked = Wir haben { $n } geprüft.
-board-checked-before = { $n } haben wir vor diesem Durchgang geprüft.
-board-checked-earlier = Wir haben { $n } geprüft, davon { $earlier } vor diesem Durchgang.
+board-checked = Wir haben { $n ->
+    [one] eine Bewertung
+   *[other] { $n } Bewertungen
+} geprüft.
+board-checked-before = Vor diesem Durchgang haben wir { $n ->
+    [one] eine Bewertung
+   *[other] { $n } Bewertungen
+} geprüft.
+board-checked-earlier = Wir haben { $n } Bewertungen geprüft, davon { $earlier } vor diesem Durchgang.
 board-not-compared = Kein Vergleich mit { $last }: { $names }.
 board-not-compared-people = Kein Vergleich mit { $last }, weil nicht dieselben Personen geantwortet haben: { $names }.
 board-signed-by = Bewertung freigegeben von { $names }
@@ -103,7 +109,7 @@ board-critical-accepted = { $n ->
     [one] Ein kritisches Risiko ist
    *[other] { $n } kritische Risiken sind
 } akzeptiert
-board-total-with-done = Summe { $sum } (mit Erledigtem)
+board-total-with-done = Summe { $sum }, einschließlich Erledigtem
 board-failed-later = { $title }: spätere Prüfung nicht bestanden
 board-checked-on = Geprüft am { $day }: { $text }
 board-late = { $span } verspätet

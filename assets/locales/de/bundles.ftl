@@ -38,8 +38,8 @@ bundles-n-reviews =
     }
 bundles-n-decisions =
     { $n ->
-        [one] { $n } Vereinbarung oder Kommentar
-       *[other] { $n } Vereinbarungen und Kommentare
+        [one] { $n } Änderung an Besprechung oder Plan
+       *[other] { $n } Änderungen an Besprechung oder Plan
     }
 bundles-n-conflicts =
     { $n ->

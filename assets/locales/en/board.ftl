@@ -57,9 +57,15 @@ board-rated-imported = Imported ratings of { $n ->
 board-rated-groups = Imported scores for whole groups, as of { $month }
 board-n-unanswered = { $n } unanswered or not known
 board-checked-none = Answers are self-reported.
-board-checked = We checked { $n }.
-board-checked-before = We checked { $n } before this review.
-board-checked-earlier = We checked { $n }, including { $earlier } before this review.
+board-checked = We checked { $n ->
+    [one] one rating
+   *[other] { $n } ratings
+}.
+board-checked-before = We checked { $n ->
+    [one] one rating
+   *[other] { $n } ratings
+} before this review.
+board-checked-earlier = We checked { $n } ratings, { $earlier } of them before this review.
 board-not-compared = Not compared with { $last }: { $names }.
 board-not-compared-people = Not compared with { $last }, because not the same people answered: { $names }.
 board-signed-by = Review signed by { $names }
@@ -100,7 +106,7 @@ board-critical-accepted = { $n ->
     [one] One critical risk is
    *[other] { $n } critical risks are
 } accepted
-board-total-with-done = Total { $sum } (with finished work)
+board-total-with-done = Total { $sum }, including finished work
 board-failed-later = { $title }: failed a later check
 board-checked-on = Checked on { $day }: { $text }
 board-late = { $span } late

@@ -38,8 +38,8 @@ bundles-n-reviews =
     }
 bundles-n-decisions =
     { $n ->
-        [one] { $n } agreement or comment
-       *[other] { $n } agreements and comments
+        [one] { $n } update to the discussion or plan
+       *[other] { $n } updates to the discussion or plan
     }
 bundles-n-conflicts =
     { $n ->

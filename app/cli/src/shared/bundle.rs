@@ -108,7 +108,11 @@ fn describe_import(summary: &BundleSummary, unreadable: usize) -> String {
     add_count(changes.answers, "answer", "answers");
     add_count(changes.people.len(), "person", "people");
     add_count(changes.reviews.len(), "review", "reviews");
-    add_count(changes.decisions, "agreement or comment", "agreements and comments");
+    add_count(
+        changes.decisions,
+        "update to the discussion or plan",
+        "updates to the discussion or plan",
+    );
     add_count(changes.conflicts, "conflict", "conflicts");
     add_count(unreadable, "change that can't be read here", "changes that can't be read here");
     add_count(summary.new_files, "attached file", "attached files");
