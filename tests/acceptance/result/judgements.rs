@@ -264,8 +264,12 @@ fn a_rise_that_comes_mostly_from_weak_subjects_without_an_answer_is_not_drawn() 
 #[test]
 fn a_level_that_is_agreed_again_keeps_its_reason_unless_another_is_given() {
     const REASON: &str = "No restore was ever tried";
-    let cases: [(&[&str], bool); 3] =
-        [(&["1"], true), (&["2"], false), (&["1", "--reason", ""], false)];
+    let cases: [(&[&str], bool); 4] = [
+        (&["1"], true),
+        (&["2"], false),
+        (&["1", "--reason", ""], false),
+        (&["--na", "No data"], false),
+    ];
     for (arguments, is_kept) in cases {
         let (_temp_dir, ana) = rated(DEFAULT, 3, &[]);
         ana.ok(&["review", "end", "--yes"]);
@@ -274,7 +278,7 @@ fn a_level_that_is_agreed_again_keeps_its_reason_unless_another_is_given() {
         answer(&ana, DEFAULT, "me", |_| 3);
         ana.ok(&["review", "end", "--yes"]);
         let said = ana.ok(&[&["agree", "T5"], arguments].concat());
-        assert_eq!(said.contains(REASON), is_kept, "{said}");
+        assert_eq!(said.contains("as last time"), is_kept, "{said}");
         assert_eq!(page(&ana).contains(REASON), is_kept, "{arguments:?}");
     }
 }

@@ -111,7 +111,8 @@ pub(super) async fn run(
                 Some(value) => format!("{name}: {value}, {how}"),
                 None => format!("{name}: {how}"),
             })?;
-            if args.reason.is_none() && !agreement.reason.is_empty() {
+            // The text of `--na` is a reason too.
+            if args.reason.is_none() && args.na.is_none() && !agreement.reason.is_empty() {
                 out.line(format!("Reason, as last time: {}", agreement.reason))?;
             }
         }
