@@ -222,7 +222,7 @@ impl Brief {
     /// Builds the brief for those who work with the result: with today's targets.
     pub fn current(workspace: &Workspace, review: &Review) -> Option<Self> {
         let list = workspace.findings(review);
-        let mut findings = describe_findings(workspace, &list, workspace.previous_result(review));
+        let mut findings = describe_findings(workspace, &list, Some(review));
         findings.retain(|it| !it.is_past);
         let plan = list.plan;
         let renamed = workspace.with_names_of(review);

@@ -195,8 +195,7 @@ impl PlanView {
     pub fn new(workspace: &Workspace, review: &Review, today: Date) -> Self {
         let list = workspace.findings(review);
         let rated = workspace.rated_review(review);
-        let before = rated.and_then(|it| workspace.previous_result(it));
-        let described = list.findings.iter().zip(describe_findings(workspace, &list, before));
+        let described = list.findings.iter().zip(describe_findings(workspace, &list, rated));
         let rows = described
             .map(|(listed, words)| PlanFinding::new(workspace, &list, listed, words, today));
         let (earlier_findings, findings) = rows.partition(|it| it.finding.is_past);
@@ -204,6 +203,7 @@ impl PlanView {
         others.retain(|action| list.finding_of(action).is_none_or(|it| !it.has_in_row(action)));
         let others =
             others.into_iter().map(|it| PlanAction::new(workspace, list.newest, it, today));
+        let before = rated.and_then(|it| workspace.previous_result(it));
         // Work without a closing day counts as earlier, because nobody said that it is recent.
         let (earlier_actions, other_actions) = others.partition(|action| {
             action.status.is_closed() && action.status.closed_on() < before.map(|it| it.as_of)

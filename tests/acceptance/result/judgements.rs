@@ -282,3 +282,38 @@ fn a_level_that_is_agreed_again_keeps_its_reason_unless_another_is_given() {
         assert_eq!(page(&ana).contains(REASON), is_kept, "{arguments:?}");
     }
 }
+
+#[test]
+fn a_finding_whose_question_is_no_longer_answered_keeps_its_last_words() {
+    let words = |ana: &Device| {
+        let finding = ana.json(&["finding", "list"])["findings"][0].clone();
+        ["observation", "next_step"].map(|it| finding[it].as_str().unwrap().to_owned())
+    };
+    for (level, keeps_advice) in [(2, true), (4, false)] {
+        let (_temp_dir, ana) = rated(DEFAULT, 3, &[("T5", 1)]);
+        let first = words(&ana);
+        next_review(&ana, "H2");
+        answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T5", level)]));
+        let last = words(&ana);
+        assert_ne!(first[0], last[0]);
+        for title in ["H3", "H4"] {
+            next_review(&ana, title);
+            answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T5", 0)]));
+            let [observation, advice] = words(&ana);
+            assert_eq!(observation, last[0]);
+            assert_eq!(&advice, if keeps_advice { &last[1] } else { &first[1] });
+        }
+    }
+}
+
+#[test]
+fn a_finding_says_so_if_its_rating_is_a_judgement_or_of_a_later_review() {
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[("T5", 1)]);
+    let first = ana.review().title.clone();
+    next_review(&ana, "H2");
+    answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T5", 1)]));
+    ana.ok(&["review", "end", "--yes"]);
+    ana.ok(&["agree", "T5", "4"]);
+    assert_says(&export(&ana, "md", &[]), &["Rating: level 4 of 5 (the lead's judgement)."]);
+    assert_says(&export(&ana, "md", &["--review", &first]), &["Rating in H2: level 4 of 5"]);
+}

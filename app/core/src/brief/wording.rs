@@ -1,8 +1,10 @@
 //! Findings in words: the facilitator's where there are any, and else those of a check or of the
 //! framework.
 
+use std::iter::successors;
+
 use muster_base::{
-    ids::{Name, NodeId},
+    ids::{Name, NodeId, OptionId},
     language::COMMON_WORDS,
     time::Date,
 };
@@ -150,12 +152,13 @@ impl BriefFinding {
     }
 }
 
-/// Words the findings of `list`, in its order. `before` is the review that precedes the one shown.
+/// Words the findings of `list`, in its order, as they are listed beside the result of `shown`.
 pub(crate) fn describe_findings(
     workspace: &Workspace,
     list: &FindingList<'_>,
-    before: Option<&Review>,
+    shown: Option<&Review>,
 ) -> Vec<BriefFinding> {
+    let before = shown.and_then(|it| workspace.previous_result(it));
     let Some(framework) = workspace.framework_of(list.newest) else { return Vec::new() };
     let rated = list.rated.and_then(|it| ScoredReview::new(workspace, it));
     let ranked = rated.map(|it| it.review.standings_for_findings(it.framework)).unwrap_or_default();
@@ -175,7 +178,7 @@ pub(crate) fn describe_findings(
         });
         BriefFinding {
             is_past,
-            ..Wording { workspace, framework, list, finding, question, rating }.describe()
+            ..Wording { workspace, framework, list, shown, finding, question, rating }.describe()
         }
     };
     list.findings.iter().map(describe).collect()
@@ -186,6 +189,7 @@ struct Wording<'a> {
     workspace: &'a Workspace,
     framework: &'a Framework,
     list: &'a FindingList<'a>,
+    shown: Option<&'a Review>,
     finding: &'a ListedFinding,
     question: Option<&'a Node>,
     /// The rating of `question`, unless it was checked since.
@@ -196,8 +200,10 @@ impl Wording<'_> {
     fn describe(&self) -> BriefFinding {
         let Self { workspace, framework, finding, question, .. } = *self;
         let (observation, observed_by) = self.observation();
+        // A level that was enough has no advice, so the fix stays that of the original gap.
+        let gap = self.last_known_level().filter(|it| self.position_of_gap(it).is_some());
         let level = question
-            .zip(finding.shortfall.as_ref().or(finding.level.as_ref()))
+            .zip(finding.shortfall.as_ref().or(gap).or(finding.level.as_ref()))
             .filter(|_| finding.advice.is_empty());
         let next_step = level
             .and_then(|(question, level)| advice_at(framework, question, level))
@@ -234,7 +240,7 @@ impl Wording<'_> {
             observed_by,
             rating: self
                 .rating
-                .map(|(rated, standing)| describe_rating(rated, standing))
+                .map(|(rated, standing)| self.describe_rating(rated, standing))
                 .unwrap_or_default(),
             level: rated_level.or(check.as_ref().map(|it| it.level.clone())).unwrap_or_default(),
             consequence: finding.consequence.clone(),
@@ -357,20 +363,64 @@ impl Wording<'_> {
     /// Returns the framework's sentence for the level that falls short. It may not fit an imported
     /// score or a decision outside the answers, and would read as praise at a sufficient level.
     fn level_sentence(&self) -> Option<String> {
-        let level = self.finding.shortfall.as_ref().or(self.finding.level.as_ref())?;
+        let finding = self.finding;
+        let level =
+            finding.shortfall.as_ref().or(self.last_known_level()).or(finding.level.as_ref())?;
         let question = self.question.filter(|_| !self.has_recovered())?;
-        let scale = self.framework.scale_of(question)?;
-        let position = scale.levels().position(|it| it.id == *level)?;
+        let position = self.position_of_gap(level)?;
         let chosen = self.chosen_positions();
         let range = chosen.iter().min().zip(chosen.iter().max());
-        if position >= scale.sufficient_position()
-            || range.is_some_and(|(low, high)| !(*low..=*high).contains(&position))
+        if range.is_some_and(|(low, high)| !(*low..=*high).contains(&position))
             || self.list.rated.is_some_and(Review::is_imported)
             || self.framework.has_replies_as_levels()
         {
             return None;
         }
         own_anchor(self.framework, question, level).map(str::to_owned)
+    }
+
+    /// Returns the position of `level` on the question's scale; `None` if that level is enough.
+    fn position_of_gap(&self, level: &OptionId) -> Option<usize> {
+        let scale = self.framework.scale_of(self.question?)?;
+        let position = scale.levels().position(|it| it.id == *level)?;
+        (position < scale.sufficient_position()).then_some(position)
+    }
+
+    /// Returns the level that an earlier review last gave the question of an open finding, if it has
+    /// neither a rating nor a check now. The finding itself remembers only its lowest level.
+    fn last_known_level(&self) -> Option<&OptionId> {
+        let Self { workspace, finding, .. } = *self;
+        if self.rating.is_some()
+            || finding.check.is_some()
+            || finding.state() == FindingState::Fixed
+        {
+            return None;
+        }
+        let id = &self.question?.id;
+        successors(self.list.rated, |it| workspace.previous_result(it)).skip(1).find_map(|review| {
+            let ScoredReview { framework, outcome, .. } = ScoredReview::new(workspace, review)?;
+            let scale = framework.scale_of(framework.node(id)?)?;
+            Some(&scale.options.get(outcome.questions.get(id)?.option?)?.id)
+        })
+    }
+
+    /// States the rating of the first question.
+    fn describe_rating(&self, now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
+        let mut level = describe_level(now, it);
+        if self.list.is_judged(&it.question.id) {
+            level = tr!("board-judged", title = level);
+        }
+        // The report of an earlier review has today's findings beside its own ratings.
+        let label = if self.shown.is_some_and(|shown| shown.ordinal < now.review.ordinal) {
+            tr!("brief-rating-in", review = &now.review.title)
+        } else {
+            tr!("brief-rating-label").to_owned()
+        };
+        if it.falls_short() {
+            tr!("brief-rated-short", label = label, level = level, goal = describe_goal(now, it))
+        } else {
+            tr!("brief-rated", label = label, level = level)
+        }
     }
 
     fn note(&self) -> String {
@@ -392,27 +442,20 @@ impl Wording<'_> {
     }
 }
 
-/// States the rating of a finding's first question.
-fn describe_rating(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
-    let level = describe_level(now, it);
-    if it.falls_short() {
-        let review = now.review;
-        let id = &it.question.id;
-        if it.distance() > 0
-            && let Some(goal) = source_numbers::describe_target(review, id)
-        {
-            return tr!("brief-rated-short", level = level, goal = goal);
+/// Names the level that a question falls short of.
+fn describe_goal(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
+    let id = &it.question.id;
+    if it.distance() > 0
+        && let Some(target) = source_numbers::describe_target(now.review, id)
+    {
+        return target;
+    }
+    match level_numbers(now.framework, it, it.goal()) {
+        // A bare number would be read on the file's scale.
+        Some((n, of)) if source_numbers::describe_score(now.review, id).is_some() => {
+            tr!("brief-level-of", n = n, of = of)
         }
-        let goal = match level_numbers(now.framework, it, it.goal()) {
-            // A bare number would be read on the file's scale.
-            Some((n, of)) if source_numbers::describe_score(review, id).is_some() => {
-                tr!("brief-level-of", n = n, of = of)
-            }
-            Some((n, _)) => n.to_string(),
-            None => level_label(now.framework, it, it.goal()),
-        };
-        tr!("brief-rated-short", level = level, goal = goal)
-    } else {
-        tr!("brief-rated", level = level)
+        Some((n, _)) => n.to_string(),
+        None => level_label(now.framework, it, it.goal()),
     }
 }
