@@ -31,6 +31,7 @@ ask-in-figures = als Zahl
 ask-in-words = in Worten
 ask-optional = optional
 ask-last-time = Letztes Mal: { $answer }
+ask-answer-again = Hier kann sich etwas geändert haben; bitte lassen Sie die Antwort nicht leer.
 ask-member = Öffnen Sie die angehängte Datei mit Muster, dann erscheinen Ihre Fragen. Lässt sie sich nicht öffnen, installieren Sie das neueste Muster.
 ask-promise-open = Ihre Notizen lesen nur Moderation und Leitung; wer jetzt oder später Zugang zu den Durchgängen hat, sieht Ihre Reifegrade mit Namen.
 ask-promise-blind = Ihre Notizen lesen nur Moderation und Leitung; wer jetzt oder später Zugang zu den Durchgängen hat, sieht nach der Befragung Ihre Reifegrade mit Namen.

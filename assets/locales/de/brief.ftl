@@ -240,7 +240,7 @@ brief-coverage = Grundlage: { $counts }.
 brief-basis-earlier = { $basis }; { $n } { $n ->
     [one] Prüfung
    *[other] Prüfungen
-} aus einem früheren Durchgang
+} aus der Zeit vor diesem Durchgang
 brief-request = Erbetene Entscheidung
 
 # The parts of a finding in the report.

@@ -28,6 +28,7 @@ ask-in-figures = a number
 ask-in-words = in words
 ask-optional = optional
 ask-last-time = Last time: { $answer }
+ask-answer-again = This may have changed, so please don’t leave it empty.
 ask-member = Open the attached file with Muster, and your questions appear. If it doesn’t open, install the latest Muster.
 ask-promise-open = Only those who run reviews read your notes; anyone with access to the reviews, now or later, sees your levels with your name.
 ask-promise-blind = Only those who run reviews read your notes; once the answers are in, anyone with access to the reviews, now or later, sees your levels with your name.

@@ -240,7 +240,7 @@ brief-coverage = Based on: { $counts }.
 brief-basis-earlier = { $basis }; { $n } { $n ->
     [one] check
    *[other] checks
-} from an earlier review
+} from before this review
 brief-request = Decision requested
 
 # The parts of a finding in the report.

@@ -380,8 +380,17 @@ fn an_answer_from_before_a_fix_is_not_kept() {
         .unwrap()
         .number;
     ana.ok(&["finding", "edit", &number.to_string(), "--state", "fixed"]);
-    ana.ok(&["import", &reply(&ana, &code, "\nNothing new."), "--keep-rest", "--for", "Jana"]);
-    assert_eq!(answers(&ana, "Jana"), ["3", "", "?"]);
+    let request = ana.ok(&["ask", "Jana", "--text"]);
+    assert_eq!(request.matches("please don’t leave it empty.\n").count(), 1, "{request}");
+    assert!(request.contains("leave it empty.\nS2 "), "{request}");
+    // Some mail programs don't mark what they quote.
+    for mark in ["> ", ""] {
+        let quoted = request.replace('\n', &format!("\n{mark}"));
+        let unchanged = reply(&ana, &code, &format!("\nNothing new.\n\n{mark}{quoted}"));
+        ana.ok(&["import", &unchanged, "--keep-rest", "--for", "Jana"]);
+        assert_eq!(answers(&ana, "Jana"), ["3", "", "?"]);
+        assert_eq!(ana.review().dossier.unclear_lines.len(), 0);
+    }
     let shown = ana.ok(&["answer", "--confirm", "--for", "Jana"]);
     assert!(shown.contains("A finding was fixed since, so please answer again: S2"), "{shown}");
     assert_eq!(ana.run(&["answer", "S2", "--confirm", "--for", "Jana"]).code, 2);

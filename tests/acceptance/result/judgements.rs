@@ -263,21 +263,21 @@ fn a_rise_that_comes_mostly_from_weak_subjects_without_an_answer_is_not_drawn() 
 
 #[test]
 fn a_level_that_is_agreed_again_keeps_its_reason_unless_another_is_given() {
-    const REASON: &str = "No restore was ever tried";
+    const REASON: &str = "Nobody has ever practised";
     let cases: [(&[&str], bool); 4] = [
         (&["1"], true),
         (&["2"], false),
         (&["1", "--reason", ""], false),
-        (&["--na", "No data"], false),
+        (&["--na", "No staff"], false),
     ];
     for (arguments, is_kept) in cases {
         let (_temp_dir, ana) = rated(DEFAULT, 3, &[]);
         ana.ok(&["review", "end", "--yes"]);
-        ana.ok(&["agree", "T5", "1", "--reason", REASON]);
+        ana.ok(&["agree", "P7", "1", "--reason", REASON]);
         next_review(&ana, "H2");
         answer(&ana, DEFAULT, "me", |_| 3);
         ana.ok(&["review", "end", "--yes"]);
-        let said = ana.ok(&[&["agree", "T5"], arguments].concat());
+        let said = ana.ok(&[&["agree", "P7"], arguments].concat());
         assert_eq!(said.contains("as last time"), is_kept, "{said}");
         assert_eq!(page(&ana).contains(REASON), is_kept, "{arguments:?}");
     }

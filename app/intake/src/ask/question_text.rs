@@ -254,6 +254,7 @@ pub(crate) fn prepare_questions_with(
             tr!("ask-sheet"),
             tr!("ask-repeat"),
             tr!("ask-repeat-sheet"),
+            tr!("ask-answer-again"),
         ]
     });
     for language in Locale::ALL {

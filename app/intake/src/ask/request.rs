@@ -3,7 +3,10 @@
 
 use std::{collections::BTreeMap, io, sync::Arc};
 
-use muster_base::{ids::NodeId, time::Date};
+use muster_base::{
+    ids::{MemberId, NodeId},
+    time::Date,
+};
 use muster_core::{
     collect::{last_time::last_answers, participation::MissingRespondent},
     text::{duration, i18n::tr, labels, promise, versions::with_download_address},
@@ -11,7 +14,7 @@ use muster_core::{
 use muster_formats::answers::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{
     control::ReviewState,
-    snapshot::{Review, Workspace, progress::required_questions},
+    snapshot::{Review, Workspace, last_answers::LastAnswerStatus, progress::required_questions},
 };
 use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},
@@ -123,12 +126,12 @@ impl RequestContext<'_> {
             paragraphs.push(tr!("ask-how").to_owned());
             paragraphs.push(tr!("ask-else").to_owned());
             paragraphs.extend(has_last.then(|| tr!("ask-repeat").to_owned()));
-            let standing_line = |it: &Node| self.standing_line(it, &last);
+            let remark = |it: &Node| self.remark_on_last_time(member.id, it, &last);
             paragraphs.extend(write_questions(
                 self.framework,
                 &respondent.questions,
                 &last,
-                &standing_line,
+                &remark,
             ));
         }
         paragraphs.push(closing);
@@ -136,14 +139,26 @@ impl RequestContext<'_> {
         RequestText { subject: format!("{subject} [{code}]"), body: paragraphs.join("\n\n") + "\n" }
     }
 
-    /// Returns the line with an agreed or checked level, if that isn't the person's `last` answer.
-    fn standing_line(
+    /// Returns the line with an agreed or checked level, if that isn't the person's `last` answer,
+    /// or the request for a new answer, if their old one can't be kept.
+    fn remark_on_last_time(
         &self,
+        member: MemberId,
         question: &Node,
         last: &BTreeMap<NodeId, AnswerValue>,
     ) -> Option<String> {
-        let own = last.get(&question.id).and_then(AnswerValue::option);
-        let level = self.review.standing_level(&question.id).filter(|it| Some(*it) != own)?;
+        let Some(own) = last.get(&question.id) else {
+            let old = self.workspace.last_answers(self.review, member, &[question]);
+            let is_outdated = matches!(
+                old.get(&question.id)?.status,
+                LastAnswerStatus::Fixed | LastAnswerStatus::Changed
+            );
+            // A question without levels may be optional.
+            return (is_outdated && question.scale.is_some())
+                .then(|| tr!("ask-answer-again").to_owned());
+        };
+        let level =
+            self.review.standing_level(&question.id).filter(|it| Some(*it) != own.option())?;
         question_text::standing_line(self.framework, question, level)
     }
 
@@ -152,12 +167,15 @@ impl RequestContext<'_> {
         let member = respondent.member;
         let last = last_answers(self.workspace, self.review, member.id);
         let last_time = respondent.questions.iter().filter_map(|question| {
-            let answer =
-                labels::describe_statement(self.framework, question, last.get(&question.id)?);
-            let lines = [tr!("ask-last-time", answer = answer)]
-                .into_iter()
-                .chain(self.standing_line(question, &last));
-            Some((question.id.clone(), lines.collect::<Vec<_>>().join("\n")))
+            let answer = last.get(&question.id).map(|it| {
+                tr!(
+                    "ask-last-time",
+                    answer = labels::describe_statement(self.framework, question, it)
+                )
+            });
+            let remark = self.remark_on_last_time(member.id, question, &last);
+            let lines: Vec<String> = answer.into_iter().chain(remark).collect();
+            (!lines.is_empty()).then(|| (question.id.clone(), lines.join("\n")))
         });
         let expected_numbers = respondent.questions.iter().filter_map(|question| {
             Some((question.id.clone(), question_text::expected_number(question)?.to_owned()))
@@ -233,7 +251,7 @@ pub(crate) fn write_questions(
     framework: &Framework,
     questions: &[&Node],
     last: &BTreeMap<NodeId, AnswerValue>,
-    standing_line: &dyn Fn(&Node) -> Option<String>,
+    remark_on: &dyn Fn(&Node) -> Option<String>,
 ) -> Vec<String> {
     let names = question_text::question_names(framework);
     let mut paragraphs = Vec::new();
@@ -252,14 +270,14 @@ pub(crate) fn write_questions(
         let name = names.get(&question.id).copied().unwrap_or_default();
         let mut lines = question_text::question_lines(framework, question, name);
         let answer = last.get(&question.id);
-        let standing = answer.and_then(|_| standing_line(question));
+        let remark = remark_on(question);
         // The answer line has last time's level, so it is only repeated for comparison with a
         // decision.
-        let in_words = answer.filter(|it| it.option().is_none() || standing.is_some());
+        let in_words = answer.filter(|it| it.option().is_none() || remark.is_some());
         lines.extend(
             in_words.and_then(|it| question_text::last_answer_line(framework, question, it)),
         );
-        lines.extend(standing);
+        lines.extend(remark);
         lines.push(question_text::answer_line(framework, question, name, answer));
         paragraphs.push(lines.join("\n"));
     }
