@@ -37,16 +37,15 @@ impl Workspace {
     }
 
     /// Returns the review that deliverables of `review` compare it with, for details that the
-    /// retrospect doesn't hold. `None` if there was none, or it has been removed since the signature.
+    /// retrospect doesn't hold. `None` if there was none, or it has since been removed.
     pub fn compared_review<'a>(&'a self, review: &'a Review) -> Option<&'a Review> {
-        let mut earlier = self.results_known_to(review);
-        if let Some(stored) = self.signed_retrospect(review) {
-            // The retrospect has no id for it, since a copy in another workspace has other ids.
-            earlier.retain(|it| {
-                it.as_of == stored.previous.day && it.is_imported() == stored.imported.is_some()
-            });
-        }
-        earlier.pop()
+        let Some(stored) = self.signed_retrospect(review) else {
+            return self.results_known_to(review).pop();
+        };
+        // The retrospect has no id for it, only its day and whether it was imported.
+        self.earlier_results(review).into_iter().rfind(|it| {
+            it.as_of == stored.previous.day && it.is_imported() == stored.imported.is_some()
+        })
     }
 
     /// Returns the earlier results, without those that were imported after `review` was signed.
