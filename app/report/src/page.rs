@@ -125,11 +125,13 @@ impl PrintedPage {
         let remarks = [&page.done, &page.measured, &page.overdue_routines];
         let total = if page.total.is_empty() {
             String::new()
-        } else if page.fixed.entries.iter().chain(&page.done.entries).any(|it| !it.cost.is_empty())
-        {
-            tr!("board-total-with-done", sum = &page.total)
-        } else {
+        } else if page.fixed.entries.iter().chain(&page.done.entries).all(|it| it.cost.is_empty()) {
             tr!("plan-total", sum = &page.total)
+        } else if page.open.iter().all(|it| it.cost.is_empty()) {
+            // Beside the open findings, it would be taken for the money that is still needed.
+            tr!("board-total-all-done", sum = &page.total)
+        } else {
+            tr!("board-total-with-done", sum = &page.total)
         };
         let heading = match page.open.first() {
             None => "",

@@ -110,6 +110,7 @@ board-critical-accepted = { $n ->
    *[other] { $n } kritische Risiken sind
 } akzeptiert
 board-total-with-done = Summe { $sum }, einschließlich Erledigtem
+board-total-all-done = Summe { $sum }, nur für Erledigtes
 board-failed-later = { $title }: spätere Prüfung nicht bestanden
 board-checked-on = Geprüft am { $day }: { $text }
 board-late = { $span } verspätet
@@ -157,5 +158,5 @@ board-new = neu
 board-shelved = { $sum } gestrichen
 board-better-than = Besser als zuletzt ({ $last }).
 board-fixed-step = { $title }: ein Schritt erledigt
-board-unrated-again = Nicht neu bewertet, obwohl zuletzt schwach ({ $last }): { $names }.
+board-unrated-again = Nicht neu bewertet, obwohl zuletzt schwach: { $names }.
 board-not-checked = Nicht geprüft.

@@ -107,6 +107,7 @@ board-critical-accepted = { $n ->
    *[other] { $n } critical risks are
 } accepted
 board-total-with-done = Total { $sum }, including finished work
+board-total-all-done = Total { $sum }, all for finished work
 board-failed-later = { $title }: failed a later check
 board-checked-on = Checked on { $day }: { $text }
 board-late = { $span } late
@@ -154,5 +155,5 @@ board-new = new
 board-shelved = { $sum } shelved
 board-better-than = Better than in { $last }.
 board-fixed-step = { $title }: one step done
-board-unrated-again = Not rated again, although weak in { $last }: { $names }.
+board-unrated-again = Not rated again, although weak before: { $names }.
 board-not-checked = Not checked.

@@ -48,6 +48,22 @@ impl Workspace {
         })
     }
 
+    /// Returns the last review before `review` that rated `question`.
+    pub fn last_rated_in<'a>(
+        &'a self,
+        review: &'a Review,
+        question: &NodeId,
+    ) -> Option<&'a Review> {
+        let mut earlier = self.compared_review(review)?;
+        while earlier.result.as_ref()?.questions.get(question).is_none_or(|it| it.option.is_none())
+        {
+            // Older reviews stay unread unless someone is known to have answered the question.
+            earlier.earlier.ratings.get(question)?;
+            earlier = self.compared_review(earlier)?;
+        }
+        Some(earlier)
+    }
+
     /// Returns the earlier results, without those that were imported after `review` was signed.
     fn results_known_to<'a>(&'a self, review: &'a Review) -> Vec<&'a Review> {
         let mut earlier = self.earlier_results(review);

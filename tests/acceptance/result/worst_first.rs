@@ -295,11 +295,22 @@ fn open_work_of_a_removed_member_gets_a_suggested_owner() {
 #[test]
 fn a_high_gap_does_not_vanish_because_no_one_rated_it_again() {
     let (_temp_dir, ana) = rated(DEFAULT, 3, &[("P4 P6 T5 T6 T8", 2), ("T7 T9", 1)]);
-    next_review(&ana, "H2");
-    answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T7 T9 M5", 0)]));
-    let words =
-        ["Not rated again, although weak in", ": network separation and physical access control."];
-    assert_says(&page(&ana), &words);
+    for title in ["H2", "H3", "H4"] {
+        next_review(&ana, title);
+        answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T7 T9 M5", 0)]));
+        let words = ["although weak before: network separation and physical access control."];
+        assert_says(&page(&ana), &words);
+    }
+}
+
+#[test]
+fn a_total_beside_the_open_findings_says_how_much_of_it_is_spent() {
+    let (_temp_dir, ana) = rated(DEFAULT, 3, &[("T5 T8", 1)]);
+    ana.ok(&["action", "add", "--finding", "T5", "--cost", "3000 EUR"]);
+    ana.ok(&["finding", "edit", "T5", "--state", "fixed"]);
+    assert_says(&page(&ana), &["€3,000, all for finished work"]);
+    ana.ok(&["action", "add", "--finding", "T8", "--cost", "1000 EUR"]);
+    assert_says(&page(&ana), &["€4,000, including finished work"]);
 }
 
 #[test]

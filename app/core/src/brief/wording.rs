@@ -1,8 +1,6 @@
 //! Findings in words: the facilitator's where there are any, and else those of a check or of the
 //! framework.
 
-use std::iter::successors;
-
 use muster_base::{
     ids::{Name, NodeId, OptionId},
     language::COMMON_WORDS,
@@ -397,11 +395,10 @@ impl Wording<'_> {
             return None;
         }
         let id = &self.question?.id;
-        successors(self.list.rated, |it| workspace.previous_result(it)).skip(1).find_map(|review| {
-            let ScoredReview { framework, outcome, .. } = ScoredReview::new(workspace, review)?;
-            let scale = framework.scale_of(framework.node(id)?)?;
-            Some(&scale.options.get(outcome.questions.get(id)?.option?)?.id)
-        })
+        let review = workspace.last_rated_in(self.list.rated?, id)?;
+        let ScoredReview { framework, outcome, .. } = ScoredReview::new(workspace, review)?;
+        let scale = framework.scale_of(framework.node(id)?)?;
+        Some(&scale.options.get(outcome.questions.get(id)?.option?)?.id)
     }
 
     /// States the rating of the first question.

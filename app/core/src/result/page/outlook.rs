@@ -1,8 +1,11 @@
 //! The line below the headline: what the tier means, and how far the next one is.
 
+use std::cmp::Reverse;
+
 use muster_scoring::{
+    advice::find_standing,
     answer::judgement::Severity,
-    framework::{Framework, Priority, RulePlace},
+    framework::{Framework, Node, Priority, RulePlace},
 };
 
 use super::PageSource;
@@ -61,8 +64,8 @@ pub(super) fn describe_held_back(source: &PageSource<'_>) -> String {
     }
 }
 
-/// Names the critical and high gaps of the previous review that now have neither a rating nor a
-/// finding. Silence would pass for progress.
+/// Names the subjects that were critical or high gaps when they were last rated, and now have
+/// neither a rating nor a finding. Silence would pass for progress.
 fn name_forgotten_gaps(source: &PageSource<'_>) -> Option<String> {
     let PageSource { workspace, review, .. } = *source;
     let framework = source.framework.filter(|_| source.brief.has_result())?;
@@ -72,19 +75,17 @@ fn name_forgotten_gaps(source: &PageSource<'_>) -> Option<String> {
             && lacks_rating(review, framework, question)
             && source.findings.iter().all(|it| !it.questions.contains(&question.id))
     });
-    // The previous review is loaded only if it is needed.
-    unrated.first()?;
-    let previous = workspace.compared_review(review)?;
-    let mut names = Vec::new();
-    for gap in previous.standings_for_findings(workspace.framework_of(previous)?) {
-        if gap.severity() >= Some(Severity::High)
-            && unrated.iter().any(|it| it.id == gap.question.id)
-        {
-            names.push(labels::subject_in_sentence(framework, gap.question));
-        }
-    }
-    names.first()?;
-    Some(tr!("board-unrated-again", last = source.previous_name(), names = name_some(&names)))
+    let was_serious = |question: &Node| {
+        let earlier = workspace.last_rated_in(review, &question.id)?;
+        let standings = earlier.standings_for_findings(workspace.framework_of(earlier)?);
+        find_standing(&standings, &question.id)?.severity().filter(|it| *it >= Severity::High)
+    };
+    let mut gaps: Vec<_> =
+        unrated.into_iter().filter_map(|it| Some((was_serious(it)?, it))).collect();
+    gaps.sort_by_key(|(severity, it)| (Reverse(*severity), framework.place_by_priority(&it.id)));
+    let names: Vec<String> =
+        gaps.into_iter().map(|(_, it)| labels::subject_in_sentence(framework, it)).collect();
+    (!names.is_empty()).then(|| tr!("board-unrated-again", names = name_some(&names)))
 }
 
 /// After a fix or a retest, only the next review can tell how far the next tier is.
