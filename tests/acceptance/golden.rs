@@ -449,8 +449,11 @@ fn a_correction_is_finished_and_the_version_before_it_can_still_be_exported() {
     offline(&dana, &["review", "finish", "--yes"]);
     assert_first_version();
     assert!(dana.ok(&["--offline", "report", "-", "--full"]).contains("nine hours"));
-    let refused = dana.run(&["--offline", "report", "-", "--signed-version", "3"]);
-    assert!(refused.err.contains("no signed version 3"), "{refused:?}");
+    // The latest version would come with today's plan, and so not as it was signed.
+    for number in ["2", "3"] {
+        let refused = dana.run(&["--offline", "report", "-", "--signed-version", number]);
+        assert!(refused.err.contains(&format!("no earlier version {number}")), "{refused:?}");
+    }
 }
 
 #[test]

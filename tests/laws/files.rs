@@ -60,6 +60,18 @@ pub(crate) fn read_file(
     }
 }
 
+/// Checks a workspace in which `review` was corrected.
+pub(crate) fn the_first_version_never_ages(workspace: &Workspace, review: ReviewId) {
+    for kind in [ReportKind::Page, ReportKind::Record] {
+        let [sooner, later] = ["2060-01-01", "2070-07-01"].map(|day| {
+            let today = day.parse().unwrap();
+            let options = ReportOptions { kind, today, version: Some(1), ..Default::default() };
+            read_file(workspace, review, &options)
+        });
+        assert_eq!(sooner, later, "law 7");
+    }
+}
+
 fn read_slides(bytes: Vec<u8>) -> String {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).unwrap();
     let mut lines = Vec::new();

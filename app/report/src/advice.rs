@@ -13,7 +13,7 @@ impl ReportError {
     /// Explains the error. Nothing was written.
     pub fn advice(&self) -> Advice {
         let remedy = match self {
-            Self::NoVersion(_) => "",
+            Self::NoVersion(_) => tr!("correct-no-version-remedy"),
             Self::NoResult => tr!("package-no-result-remedy"),
             Self::WrongFormat(kind, _) => {
                 let all: Vec<&str> = kind.formats().iter().map(|it| it.extension()).collect();

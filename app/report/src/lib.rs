@@ -65,6 +65,7 @@ use muster_core::{
 };
 pub use muster_pdf_call::DrawnPage;
 use muster_sync::node::{NodeHandle, command::CommandError};
+use muster_system::local_time;
 
 /// A report could not be made. Nothing was written.
 #[derive(Debug, thiserror::Error)]
@@ -72,7 +73,7 @@ use muster_sync::node::{NodeHandle, command::CommandError};
 pub enum ReportError {
     /// This kind of file doesn't come in this format.
     WrongFormat(ReportKind, ReportFormat),
-    /// The review has no signed version with this number.
+    /// The review has no earlier, signed version with this number.
     NoVersion(usize),
     /// No review has a result that may be passed on.
     NoResult,
@@ -145,6 +146,15 @@ impl<'a> ReportSource<'a> {
         Some(Self { review, framework, ..self })
     }
 
+    /// Returns the day as of which a file shows the plan. An earlier version has the plan that it
+    /// was signed with, so on any later day it would call work overdue that may have been done.
+    fn plan_day(self, today: Date) -> Date {
+        match self.workspace.covering_signature(self.review) {
+            Some(signature) if self.review.is_superseded => local_time::local_day(signature.at),
+            Some(_) | None => today,
+        }
+    }
+
     /// Collects `facts` with the names that people had when the review was signed or closed.
     fn gather<F>(self, facts: impl FnOnce(ReportSource<'_>) -> F) -> F {
         let renamed = self.workspace.with_names_of(self.review);
@@ -159,14 +169,10 @@ impl<'a> ReportSource<'a> {
         version: Option<usize>,
         work: impl FnOnce(ReportSource<'_>) -> Result<R, ReportError>,
     ) -> Result<R, ReportError> {
-        let earlier = match version {
-            Some(number) if number != self.review.version() => Some(
-                self.workspace
-                    .with_version(self.review, number)
-                    .ok_or(ReportError::NoVersion(number))?,
-            ),
-            Some(_) | None => None,
+        let find = |number| {
+            self.workspace.with_version(self.review, number).ok_or(ReportError::NoVersion(number))
         };
+        let earlier = version.map(find).transpose()?;
         let mut workspace =
             translate_workspace(earlier.as_ref().unwrap_or(self.workspace), language.code(), None);
         workspace.reviews.entry(self.review.id).or_insert_with(|| self.review.clone().into());
@@ -242,15 +248,13 @@ fn write_report(
             let counts = ReportCounts::of_slides(with_cover);
             (slides::write_slides(&deck, options.template.as_deref())?, counts)
         }
-        ReportFormat::Xlsx => {
-            workbook::write_record(&source.gather(|it| RecordFacts::new(it, options.today)))?
-        }
+        ReportFormat::Xlsx => workbook::write_record(&gather_record(source, options))?,
         ReportFormat::Csv => {
-            let record = source.gather(|it| RecordFacts::new(it, options.today));
+            let record = gather_record(source, options);
             (csv::write_csv(&record), ReportCounts::of_rows(&record))
         }
         ReportFormat::Json => {
-            let record = source.gather(|it| RecordFacts::new(it, options.today));
+            let record = gather_record(source, options);
             (json::write_json(&record)?, ReportCounts::of_record(&record))
         }
     };
@@ -259,12 +263,16 @@ fn write_report(
 
 /// Collects the facts of a deliverable.
 fn gather_deliverable(source: ReportSource<'_>, options: &ReportOptions) -> ReportFacts {
-    let mut facts =
-        source.rated().unwrap_or(source).gather(|it| ReportFacts::new(it, options.today));
+    let day = source.plan_day(options.today);
+    let mut facts = source.rated().unwrap_or(source).gather(|it| ReportFacts::new(it, day));
     if options.kind == ReportKind::Package {
         facts.remove_respondents();
     }
     facts
+}
+
+fn gather_record(source: ReportSource<'_>, options: &ReportOptions) -> RecordFacts {
+    source.gather(|it| RecordFacts::new(it, source.plan_day(options.today)))
 }
 
 fn compose_document(source: ReportSource<'_>, options: &ReportOptions) -> Document {

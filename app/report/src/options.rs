@@ -21,7 +21,8 @@ pub struct ReportOptions {
     pub language: Locale,
     /// Day as of which a deliverable shows the plan.
     pub today: Date,
-    /// Number of a signed version of the review, from 1; `None` for the current one.
+    /// Number of an earlier version of a corrected review, from 1; `None` for the current one. It
+    /// is shown as on the day it was signed, whatever `today` is.
     pub version: Option<usize>,
 }
 

@@ -4,7 +4,7 @@ use muster_core::brief::Brief;
 use muster_model::review::CorrectReview;
 
 use super::Series;
-use crate::{laws, ledger::Round};
+use crate::{files, laws, ledger::Round};
 
 pub(super) const REASON: &str = "One check was missing";
 
@@ -41,6 +41,7 @@ impl Series {
         let workspace = self.snapshot();
         let first = workspace.with_version(&workspace.reviews[&review], 1).unwrap();
         laws::the_signed_version_has_its_own_list(&first, round);
+        files::the_first_version_never_ages(&workspace, review);
         let corrected = Round::new(
             review,
             ledger,

@@ -34,7 +34,7 @@ pub(crate) struct Args {
     /// The full report, with the organisation's other sites side by side
     #[arg(long)]
     sites: bool,
-    /// An earlier version of a corrected review; the first is 1
+    /// An earlier version of a corrected review, as it was signed; the first is 1
     #[arg(long, value_name = "NUMBER")]
     signed_version: Option<usize>,
     #[command(flatten)]

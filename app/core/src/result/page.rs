@@ -230,8 +230,7 @@ impl BoardSummary {
             .then(|| format_month(judged_on, today));
         let gaps = FurtherGaps::new(&source);
         let status = match source.count_open(&gaps) {
-            // An earlier version of a review has the list of its own time.
-            status if status.is_empty() || rated_in.is_none() || review.is_superseded => status,
+            status if status.is_empty() || rated_in.is_none() => status,
             status => tr!("board-today", status = labels::lower_first(&status)),
         };
         Self {
