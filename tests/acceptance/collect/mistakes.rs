@@ -110,6 +110,7 @@ fn a_signed_comparison_outlasts_the_correction_or_removal_of_the_earlier_review(
     assert_eq!(ana.report(), signed);
     run(&ana, "review correct Trial --reason Slip --yes; answer Q2 3; review finish --yes");
     assert_has(&ana.report(), &["risen", "has since been corrected"], &["as it was"]);
+    assert_has(&ana.page(), &["“Trial” has since been corrected"], &[]);
     run(&ana, "review delete Trial; review correct --reason Baseline; review finish --yes");
     assert_has(&ana.report(), &[], &["risen", "Trial"]);
 }

@@ -87,14 +87,17 @@ pub fn describe_corrections(workspace: &Workspace, review: &Review) -> Vec<Strin
     let concurrent = signatures.filter(|it| it.outdated).map(|it| {
         tr!("correct-finished-twice", name = plain_name(workspace, it.by), code = &it.fingerprint)
     });
-    let outdated = workspace
-        .withdrawn_comparison(review)
-        .map(|it| tr!("correct-compared-before", title = &it.title));
     versions
         .chain(concurrent)
         .chain(describe_superseded(workspace, review))
-        .chain(outdated)
+        .chain(describe_withdrawn_comparison(workspace, review))
         .collect()
+}
+
+/// Says that the review that `review` compares with was corrected or removed, if so.
+pub fn describe_withdrawn_comparison(workspace: &Workspace, review: &Review) -> Option<String> {
+    let withdrawn = workspace.withdrawn_comparison(review)?;
+    Some(tr!("correct-compared-before", title = &withdrawn.title))
 }
 
 /// Describes the titles that were corrected after `review` was signed or closed.

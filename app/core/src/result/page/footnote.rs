@@ -5,7 +5,12 @@ use muster_system::local_time;
 use super::{PageSource, outlook};
 use crate::{
     brief::{Statement, join_counts, name_some},
-    text::{day::format_month, i18n::tr, labels::join_filled},
+    result::remarks,
+    text::{
+        day::format_month,
+        i18n::tr,
+        labels::{join_filled, with_full_stop},
+    },
 };
 
 /// Says how many people answered and when, how much is rated, what was checked or judged, and what
@@ -47,13 +52,15 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
     let extent = format!("{}.", join_filled(&[&rated, &unrated], "; "));
     let reservation =
         source.framework.and_then(|it| Some(it.localized(&it.pack().headline.as_ref()?.note)));
-    let sentences: [&str; 6] = [
+    let withdrawn = remarks::describe_withdrawn_comparison(source.workspace, source.review);
+    let sentences: [&str; 7] = [
         &extent,
         &checked,
         &brief.count_judgements(),
         &name_uncompared(source),
         &doubt.unwrap_or_default(),
         reservation.unwrap_or_default(),
+        &withdrawn.as_deref().map(with_full_stop).unwrap_or_default(),
     ];
     join_filled(&sentences, " ")
 }
