@@ -70,7 +70,7 @@ board-checked-before = Vor diesem Durchgang haben wir { $n ->
 } geprüft.
 board-checked-earlier = Wir haben { $n } Bewertungen geprüft, davon { $earlier } vor diesem Durchgang.
 board-not-compared = Kein Vergleich mit { $last }: { $names }.
-board-not-compared-people = Kein Vergleich mit { $last }, weil nicht dieselben Personen geantwortet haben: { $names }.
+board-not-compared-people = Kein Vergleich mit { $last }, weil nicht dieselben Personen jede Frage beantwortet haben: { $names }.
 board-signed-by = Bewertung freigegeben von { $names }
 board-corrected = Korrigiert am { $day }
 board-finding-titled = Feststellung { $n }: { $title }

@@ -67,7 +67,7 @@ board-checked-before = We checked { $n ->
 } before this review.
 board-checked-earlier = We checked { $n } ratings, { $earlier } of them before this review.
 board-not-compared = Not compared with { $last }: { $names }.
-board-not-compared-people = Not compared with { $last }, because not the same people answered: { $names }.
+board-not-compared-people = Not compared with { $last }, because not the same people answered each question: { $names }.
 board-signed-by = Review signed by { $names }
 board-corrected = Corrected on { $day }
 board-finding-titled = Finding { $n }: { $title }

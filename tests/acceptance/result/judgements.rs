@@ -187,6 +187,25 @@ fn a_rise_because_the_critic_was_replaced_says_that_other_people_answered() {
 }
 
 #[test]
+fn a_team_that_skips_its_weak_subjects_is_not_called_other_people() {
+    let weak = "L2 S1 P3 P5 M1";
+    let (_temp_dir, ana) = start_review(DEFAULT);
+    for name in ["Ben", "Cem"] {
+        ana.ok(&["member", "add", name, "--dimensions", "all"]);
+        answer(&ana, DEFAULT, name, |it| level_among(it, 3, &[(weak, 1)]));
+    }
+    ana.ok(&["answer", "T2", "1", "--for", "Cem"]);
+    next_review(&ana, "H2");
+    answer(&ana, DEFAULT, "Ben", |it| level_among(it, 3, &[(weak, 0)]));
+    answer(&ana, DEFAULT, "Cem", |it| level_among(it, 3, &[(weak, 0), ("T2", 0)]));
+    ana.ok(&["review", "finish", "--yes"]);
+    for text in outputs(&ana) {
+        assert_says(&text, &["on different questions"]);
+        assert!(!text.contains("other people") && !text.contains("up from"), "{text}");
+    }
+}
+
+#[test]
 fn the_leads_own_answer_to_a_colleagues_question_is_a_judgement_too() {
     for (toms, agrees) in [(None, false), (Some("1"), false), (Some("1"), true)] {
         let (_temp_dir, ana) = start_review(DEFAULT);

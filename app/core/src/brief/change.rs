@@ -123,6 +123,15 @@ fn find_trend(
     }
 }
 
+/// Returns whether as many people answered as before, and the choice of questions moved the score
+/// further than who answered them. A team that skips questions still has the same people.
+fn is_due_to_skipped_questions(source: &BriefSource<'_>, before: &Retrospect) -> bool {
+    let size =
+        |cause| before.causes.parts.get(&cause).map_or_else(Exact::zero, |it| it.clone().max(-it));
+    source.now.outcome.coverage.people == before.people
+        && size(Cause::Questions) > size(Cause::People)
+}
+
 /// Returns whether the lead's judgements have added more to the score than the change of people
 /// has.
 fn is_raised_by_judgements(source: &BriefSource<'_>, before: &Retrospect) -> bool {
@@ -184,7 +193,12 @@ pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
         let gained: Exact = others.map(|(_, amount)| amount).filter(|it| !it.is_negative()).sum();
         let is_minor = progress > Exact::zero() && gained > progress;
         let like_with_like = if is_minor { Ordering::Equal } else { progress.cmp(&Exact::zero()) };
-        let trend = find_trend(source, direction, like_with_like, before);
+        let mut trend = find_trend(source, direction, like_with_like, before);
+        if trend == Trend::Neutral(EarlierSource::OtherPeople)
+            && is_due_to_skipped_questions(source, before)
+        {
+            trend = Trend::Neutral(EarlierSource::OtherQuestions);
+        }
         statements.push(Statement::ScoreChange { now, before: format.with_unit(old), last, trend });
     }
     statements
