@@ -269,6 +269,19 @@ fn a_tier_that_missing_answers_have_lifted_is_doubted_below_the_headline() {
 }
 
 #[test]
+fn a_real_improvement_that_missing_answers_could_take_back_is_doubted_too() {
+    let skipped = "L2 L3 L4 L6 S1 S2 S3 S4 P1 P3 P5 M1 M2 M3";
+    let (_temp_dir, ana) = rated(DEFAULT, 2, &[(skipped, 0)]);
+    next_review(&ana, "H2");
+    answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[(skipped, 0)]));
+    ana.ok(&["review", "finish", "--yes"]);
+    let text = page(&ana);
+    let (top, rest) = text.split_once("###").unwrap();
+    assert_says(top, &["has improved to Strategic", "missing answers could make it Early-Stage"]);
+    assert!(!rest.contains("missing answers"), "{text}");
+}
+
+#[test]
 fn a_rise_that_comes_mostly_from_weak_subjects_without_an_answer_is_not_drawn() {
     let (_temp_dir, ana) = start_review(DEFAULT);
     ana.ok(&["member", "add", "Ben", "--dimensions", "all"]);

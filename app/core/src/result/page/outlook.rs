@@ -10,7 +10,7 @@ use muster_scoring::{
 
 use super::PageSource;
 use crate::{
-    brief::{Statement, Step, Trend, first_sentence, lacks_rating, name_some},
+    brief::{Statement, Step, first_sentence, lacks_rating, name_some},
     text::{
         i18n::tr,
         labels::{self, join_filled, with_full_stop},
@@ -41,10 +41,7 @@ pub(super) fn write_outlook(source: &PageSource<'_>) -> String {
 /// that back.
 pub(super) fn doubt_about_rise<'a>(source: &PageSource<'a>) -> Option<&'a Statement> {
     let brief = source.brief;
-    let Statement::TierChange { before, trend: Trend::Neutral(_), .. } = brief.change.first()?
-    else {
-        return None;
-    };
+    let Statement::TierChange { before, .. } = brief.change.first()? else { return None };
     let rank = |name: &String| brief.overall.tiers.iter().position(|(it, _)| it == name);
     let is_lower = |name: &String| rank(name) < brief.overall.rank;
     let could_lower =
