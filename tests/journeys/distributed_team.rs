@@ -160,7 +160,11 @@ fn a_colleague_answers_after_a_holiday_corrects_a_level_and_need_not_come_back()
     assert_eq!(request_files(&team).len(), 1, "no erasure would reach the reply");
 
     let mut ben = team.start("Ben");
-    ben.sees("You joined");
+    // No message says so if the folder is read before the first frame.
+    ben.wait("his admission", |window| {
+        let mut all = window.state().node_state().workspaces.values();
+        all.any(|it| !it.workspace.is_provisional)
+    });
     assert_eq!((counted(&ben, "Ben"), ben.workspace().members.len()), (given, 2));
     assert!(lane_of(&ben, "Ben").late.is_empty());
     assert_no_warnings();

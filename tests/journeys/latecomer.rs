@@ -1,7 +1,7 @@
 //! The lead ends collecting and rates a colleague's questions herself. The colleague answers days
 //! later, before she signs.
 
-use muster_core::discuss::discussion::agenda;
+use muster_core::{discuss::discussion::agenda, navigation::screen::Screen};
 
 use super::{
     User,
@@ -66,6 +66,10 @@ fn the_blue_buttons_bring_back_every_rating_that_a_late_answer_contradicts() {
 fn late_answers_that_confirm_the_ratings_need_no_discussion() {
     let team = Team::online();
     let (mut mara, rated) = accept_late_ben(&team, 3);
+    // Her window opens on Result, unless Ben's laptop has already reached hers.
+    if mara.screen() == Screen::Collect {
+        mara.follow_blue(&["View result"]);
+    }
     mara.follow_blue(&["Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
     assert!(lane_of(&mara, "Ben").counted.len() >= rated);

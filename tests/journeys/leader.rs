@@ -3,6 +3,7 @@
 
 use std::fs;
 
+use muster_core::navigation::screen::Screen;
 use muster_sync::node::workspace_folder;
 use tempfile::TempDir;
 
@@ -91,8 +92,8 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     drop(mara);
     team.work_a_day();
     let mut ben = team.start("Ben");
-    if is_second {
-        // His action is overdue, so the window opens on Home before the review arrives.
+    // His action is overdue, so the window opens on Home, unless the review has already arrived.
+    if is_second && ben.screen() == Screen::Home {
         ben.follow_home("Start answering");
     }
     ben.answer_all(level);

@@ -487,6 +487,13 @@ impl User {
         texts.collect::<Vec<_>>().join(" | ")
     }
 
+    /// Returns the page shown. After a start, it depends on what sync has brought by the first
+    /// frame.
+    pub(super) fn screen(&mut self) -> Screen {
+        self.wait("the page", |_| true);
+        self.window.state().state().screen
+    }
+
     /// Returns the words beside the name of `page` in the sidebar.
     pub(super) fn badge(&self, page: &str) -> String {
         let entry = self.window.get_by_role_and_label(Role::Tab, page);

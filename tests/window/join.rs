@@ -147,6 +147,16 @@ fn one_card_leads_to_a_page_that_follows_the_request_until_the_admission() {
 }
 
 #[test]
+fn an_admission_is_announced_on_other_pages_too() {
+    let (mut window, fake_node) = open(joining(|_, _| {}));
+    go_to(&mut window, Screen::Home);
+    assert!(!shows_text(&window, "You joined"));
+    fake_node.set_node_state(fake_node::several_workspaces());
+    window.run_steps(3);
+    assert!(shows_text(&window, "You joined “Northwind Hospitals”"));
+}
+
+#[test]
 fn another_name_than_the_invited_one_is_said_to_need_approval() {
     let (mut window, _) = open_card(other_workspace());
     let sentence = "The invitation is for Tom, so Mara Okafor has to accept you.";
