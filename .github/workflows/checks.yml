@@ -6,7 +6,7 @@ on:
     inputs:
       nightly: { type: boolean, default: false }
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
   MODE: ${{ inputs.nightly && 'nightly' || '' }}
 jobs:
   list:
@@ -28,7 +28,7 @@ jobs:
     runs-on: ubuntu-latest
     # The checks install Debian's packages, and make network namespaces and loop devices.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --privileged --init --volume /dev:/dev
     defaults:
       run: { shell: bash }

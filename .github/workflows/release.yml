@@ -15,7 +15,7 @@ jobs:
   tests:
     runs-on: ubuntu-latest
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init # It reaps the processes that the tests detach.
     timeout-minutes: 180
     steps:
@@ -24,7 +24,7 @@ jobs:
 
   linux:
     runs-on: ubuntu-latest
-    container: rust:1.95-bookworm # its C library decides which systems can run the program
+    container: rust:1.100-bookworm # its C library decides which systems can run the program
     steps:
       - uses: actions/checkout@v4
       - name: Check that Cargo.toml has the tag's version, a maintainer and an address
@@ -42,7 +42,7 @@ jobs:
 
   windows:
     runs-on: ubuntu-latest
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v4
       - run: rustup target add x86_64-pc-windows-gnu
@@ -66,7 +66,7 @@ jobs:
     runs-on: macos-latest
     timeout-minutes: 240
     env:
-      RUSTUP_TOOLCHAIN: "1.95"
+      RUSTUP_TOOLCHAIN: "1.100"
     steps:
       - uses: actions/checkout@v4
       - run: rustup toolchain install --profile minimal --target aarch64-apple-darwin,x86_64-apple-darwin "$RUSTUP_TOOLCHAIN"

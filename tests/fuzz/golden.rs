@@ -52,7 +52,7 @@ pub fn seal_bundle(replica: &Replica, content: &[u8]) -> Vec<u8> {
     let lock_kind = LockKind::Members;
     let cover = BundleCover { workspace, created: NOW, lock_kind, key: None, is_for_devices: true };
     // The version and the cover stand both outside and inside. The zero is an empty removal notice.
-    let head = postcard::to_stdvec(&(VERSION, cover)).unwrap();
+    let head = postcard::to_vec(&(VERSION, cover)).unwrap();
     let locked = keys::encrypt_for(&recipient, &[head.as_slice(), content].concat()).unwrap();
     [b"MUSTERBUNDLE".to_vec(), head, vec![0], locked].concat()
 }

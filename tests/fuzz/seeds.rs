@@ -48,7 +48,7 @@ fn main() {
     let reply = replica.open_bundle(request.reply.as_ref().unwrap(), None).unwrap();
     add("request", &reply.records[0]);
     let ticket: Ticket = String::from_utf8(read("emil.muster-ticket")).unwrap().parse().unwrap();
-    add("ticket", &postcard::to_stdvec(ticket.questionnaire.as_deref().unwrap()).unwrap());
+    add("ticket", &postcard::to_vec(ticket.questionnaire.as_deref().unwrap()).unwrap());
     println!("{}", golden_path("").display());
 }
 
@@ -80,7 +80,7 @@ fn add_bundles(replica: &Replica) {
         let records = &opened.records[..opened.records.len().min(3)];
         let content =
             BundleContent { records, files: &opened.files, receipt: opened.receipt.as_ref() };
-        let content = postcard::to_stdvec(&content).unwrap();
+        let content = postcard::to_vec(&content).unwrap();
         replica.open_bundle(&seal_bundle(replica, &content), None).unwrap();
         add("bundle", &content);
         for record in records {
@@ -158,7 +158,7 @@ fn add_emails(replica: &Replica) {
     add("reply_html", HTML.as_bytes());
     add("reply_outlook", &save_as_outlook(None));
     // A small sync file leaves more of the mutations to the email around it.
-    let empty = postcard::to_stdvec(&BundleContent::default()).unwrap();
+    let empty = postcard::to_vec(&BundleContent::default()).unwrap();
     for (name, bytes) in [
         ("answers.muster-bundle", seal_bundle(replica, &empty)),
         ("answers.muster-request", read("emil.muster-request")),

@@ -7,7 +7,6 @@ mod received;
 pub(crate) mod use_case;
 
 use std::{
-    convert::Infallible,
     path::{Path, PathBuf},
     sync::{Arc, atomic::AtomicBool},
     time::Duration,
@@ -509,9 +508,9 @@ impl CliSession {
 
     /// Prints events to standard error if `--verbose` is set, and else the progress of a long sync.
     /// Never returns.
-    pub(super) async fn print_progress(&self) -> Infallible {
+    pub(super) async fn print_progress(&self) -> ! {
         if self.verbose {
-            return self.print_events(|line| line).await;
+            self.print_events(|line| line).await;
         }
         let mut out = CliOutput::standard(OutputFormat::Text);
         loop {
@@ -526,20 +525,20 @@ impl CliSession {
             if let Some(synced) = node_state.workspaces.values().find(|it| it.sync.is_catching_up())
                 && out.note(tr!("state-receiving", n = synced.sync.incoming)).is_err()
             {
-                return std::future::pending().await;
+                std::future::pending::<!>().await;
             }
         }
     }
 
     /// Prints events with their time to standard error, unless `--verbose` prints them already.
     /// Never returns.
-    pub(super) async fn print_dated_events(&self) -> Infallible {
+    pub(super) async fn print_dated_events(&self) -> ! {
         let add_date = |line: String| format!("{} {line}", local_time::format_minute(clock::now()));
         if self.verbose { std::future::pending().await } else { self.print_events(add_date).await }
     }
 
     /// Prints each event to standard error. Never returns.
-    async fn print_events(&self, format_line: impl Fn(String) -> String) -> Infallible {
+    async fn print_events(&self, format_line: impl Fn(String) -> String) -> ! {
         let mut events = self.node.subscribe_events();
         let mut out = CliOutput::standard(OutputFormat::Text);
         loop {

@@ -13,7 +13,7 @@ use std::{
 use muster_pdf_call::{DrawnPage, DrawnPng, PdfError, PdfRequest, TYPESETTER_ARGUMENT, TypesetJob};
 use resvg::{
     tiny_skia::{Pixmap, Transform},
-    usvg::{Options, Tree},
+    usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb::Database},
 };
 
 /// Returns whether this process was started as the typesetter.
@@ -32,11 +32,11 @@ fn answer_request() -> Result<(), Box<dyn Error>> {
     let input = muster_pdf_call::receive_request()?;
     let reply = match postcard::from_bytes(&input)? {
         PdfRequest::FindGlyphs(characters, source) => {
-            postcard::to_stdvec(&Ok::<_, PdfError>(fonts::find_glyphs(characters, source)))
+            postcard::to_vec(&Ok::<_, PdfError>(fonts::find_glyphs(characters, source)))
         }
-        PdfRequest::Typeset(job) => postcard::to_stdvec(&typeset::typeset(&job)),
-        PdfRequest::DrawPng(svg) => postcard::to_stdvec(&draw_png(&svg)),
-        PdfRequest::DrawPage(job, index) => postcard::to_stdvec(&draw_page(&job, index)),
+        PdfRequest::Typeset(job) => postcard::to_vec(&typeset::typeset(&job)),
+        PdfRequest::DrawPng(svg) => postcard::to_vec(&draw_png(&svg)),
+        PdfRequest::DrawPage(job, index) => postcard::to_vec(&draw_page(&job, index)),
     };
     let mut output = io::stdout();
     output.write_all(&reply?)?;
@@ -61,11 +61,17 @@ fn draw_page(job: &TypesetJob, index: usize) -> Result<DrawnPage, PdfError> {
 }
 
 fn render_svg(svg: &str, scale: f32) -> Result<Pixmap, PdfError> {
-    let mut options = Options { font_family: "Inter".to_owned(), ..Options::default() };
-    for font in fonts::SHIPPED_FILES {
-        options.fontdb_mut().load_font_data(font.to_vec());
-    }
-    let tree = Tree::from_str(svg, &options).map_err(|err| PdfError(err.to_string()))?;
+    let options = Options { font_family: "Inter".to_owned(), ..Options::default() };
+    let shipped = FontdbResolver::new(|| {
+        let mut database = Database::new();
+        for font in fonts::SHIPPED_FILES {
+            database.load_font_data(font.to_vec());
+        }
+        database
+    });
+    let resolvers = Resolvers { font: &shipped, ..Resolvers::default() };
+    let tree =
+        Tree::from_str(svg, &options, &resolvers).map_err(|err| PdfError(err.to_string()))?;
     let size = tree.size().to_int_size();
     let pixels = size.scale_by(scale).and_then(|it| Pixmap::new(it.width(), it.height()));
     let mut pixels = pixels.ok_or_else(|| PdfError("a chart is too large".to_owned()))?;

@@ -6,10 +6,8 @@
 
 use std::{os::unix::ffi::OsStrExt as _, path::Path, thread, time::Duration};
 
-use zbus::{
-    blocking::{Proxy, connection::Builder},
-    zvariant::{OwnedValue, Value},
-};
+use n0_future::StreamExt as _;
+use zbus::{OwnedVariant, Proxy, Variant, connection::Builder};
 
 // The portal: a service of the desktop for sandboxed and other programs.
 const PORTAL: &str = "org.freedesktop.portal.Desktop";
@@ -41,7 +39,7 @@ pub enum Theme {
 /// program ends.
 pub fn follow_theme(apply: impl Fn(Theme) + Send + 'static) {
     let work = move || {
-        if let Err(err) = follow_changes(&apply) {
+        if let Err(err) = zbus::block_on(follow_changes(&apply)) {
             tracing::debug!(%err, "the desktop does not say whether it is dark");
         }
     };
@@ -50,15 +48,25 @@ pub fn follow_theme(apply: impl Fn(Theme) + Send + 'static) {
     }
 }
 
-fn follow_changes(apply: &dyn Fn(Theme)) -> zbus::Result<()> {
-    let connection = Builder::session()?.method_timeout(TIMEOUT).build()?;
-    let portal = Proxy::new(&connection, PORTAL, PORTAL_PATH, SETTINGS)?;
+/// Connects to the session bus, for requests to one interface of `service`.
+async fn connect(
+    service: &'static str,
+    path: &'static str,
+    interface: &'static str,
+) -> zbus::Result<Proxy<'static>> {
+    let connection = Builder::session().method_timeout(TIMEOUT).build().await?;
+    Proxy::new(&connection, service, path, interface).await
+}
+
+async fn follow_changes(apply: &dyn Fn(Theme)) -> zbus::Result<()> {
+    let portal = connect(PORTAL, PORTAL_PATH, SETTINGS).await?;
     // Subscribed before the theme is read, so that no change is missed in between.
-    let changes = portal.receive_signal("SettingChanged")?;
-    apply(read_theme(&portal)?);
-    for message in changes {
+    let mut changes = portal.receive_signal("SettingChanged").await?;
+    apply(read_theme(&portal).await?);
+    while let Some(message) = changes.next().await {
         let body = message.body();
-        let Ok((namespace, key, value)) = body.deserialize::<(String, String, Value<'_>)>() else {
+        let Ok((namespace, key, value)) = body.deserialize::<(String, String, Variant<'_>)>()
+        else {
             continue;
         };
         if namespace == APPEARANCE && key == COLOR_SCHEME {
@@ -68,31 +76,33 @@ fn follow_changes(apply: &dyn Fn(Theme)) -> zbus::Result<()> {
     Ok(())
 }
 
-fn read_theme(portal: &Proxy<'_>) -> zbus::Result<Theme> {
+async fn read_theme(portal: &Proxy<'_>) -> zbus::Result<Theme> {
     let key = (APPEARANCE, COLOR_SCHEME);
     // Portals before 2023 know only the older name.
-    let read = portal.call::<_, _, OwnedValue>("ReadOne", &key);
-    let read = read.or_else(|_unknown| portal.call::<_, _, OwnedValue>("Read", &key))?;
+    let read: OwnedVariant = match portal.call("ReadOne", &key).await {
+        Ok(read) => read,
+        Err(_unknown) => portal.call("Read", &key).await?,
+    };
     Ok(parse_theme(&read))
 }
 
 /// Returns whether the desktop can show a file dialog, through its portal or with Zenity.
 pub fn has_file_dialog() -> bool {
-    let portal = || -> zbus::Result<u32> {
-        let connection = Builder::session()?.method_timeout(TIMEOUT).build()?;
-        Proxy::new(&connection, PORTAL, PORTAL_PATH, FILE_CHOOSER)?.get_property("version")
-    };
+    let version: zbus::Result<u32> = zbus::block_on(async {
+        connect(PORTAL, PORTAL_PATH, FILE_CHOOSER).await?.get_property("version").await
+    });
     let has_zenity = |folder: std::path::PathBuf| folder.join("zenity").is_file();
-    portal().is_ok()
+    version.is_ok()
         || std::env::var_os("PATH").is_some_and(|all| std::env::split_paths(&all).any(has_zenity))
 }
 
 /// Opens the folder of the file at `path` in the file manager, with the file selected.
 pub(crate) fn select_file(path: &Path) -> zbus::Result<()> {
-    let connection = Builder::session()?.method_timeout(TIMEOUT).build()?;
     let path = std::path::absolute(path)?;
-    let manager = Proxy::new(&connection, FILE_MANAGER, FILE_MANAGER_PATH, FILE_MANAGER)?;
-    manager.call("ShowItems", &(vec![file_address(&path)], ""))
+    zbus::block_on(async {
+        let manager = connect(FILE_MANAGER, FILE_MANAGER_PATH, FILE_MANAGER).await?;
+        manager.call("ShowItems", &(vec![file_address(&path)], "")).await
+    })
 }
 
 /// Writes `path` as a `file:` address.
@@ -110,12 +120,12 @@ fn file_address(path: &Path) -> String {
 
 /// Reads the value of `color-scheme`: 1 is dark, 2 is light, 0 is no preference. The older call
 /// wraps the value once more.
-fn parse_theme(value: &Value<'_>) -> Theme {
+fn parse_theme(value: &Variant<'_>) -> Theme {
     let mut value = value;
-    while let Value::Value(inner) = value {
+    while let Variant::Variant(inner) = value {
         value = inner;
     }
-    if let Value::U32(1) = value { Theme::Dark } else { Theme::Light }
+    if let Variant::U32(1) = value { Theme::Dark } else { Theme::Light }
 }
 
 #[cfg(test)]
@@ -124,10 +134,12 @@ mod tests {
 
     #[test]
     fn only_the_value_1_is_dark_however_often_it_is_wrapped() {
-        let wrapped = Value::Value(Box::new(Value::U32(1)));
+        let wrapped = Variant::Variant(Box::new(Variant::U32(1)));
         assert_eq!(parse_theme(&wrapped), Theme::Dark);
-        assert_eq!(parse_theme(&Value::Value(Box::new(wrapped))), Theme::Dark);
-        for other in [Value::U32(0), Value::U32(2), Value::U32(7), Value::Str("dark".into())] {
+        assert_eq!(parse_theme(&Variant::Variant(Box::new(wrapped))), Theme::Dark);
+        for other in
+            [Variant::U32(0), Variant::U32(2), Variant::U32(7), Variant::Str("dark".into())]
+        {
             assert_eq!(parse_theme(&other), Theme::Light);
         }
     }

@@ -15,7 +15,7 @@ use serde_json::Value;
 /// isn't UTF-8.
 #[expect(clippy::expect_used, reason = "callers pass only types that postcard always encodes")]
 pub fn to_postcard(value: &(impl Serialize + ?Sized)) -> Vec<u8> {
-    postcard::to_stdvec(value).expect("the type can be encoded with postcard")
+    postcard::to_vec(value).expect("the type can be encoded with postcard")
 }
 
 /// Encodes `value` as JSON on one line.

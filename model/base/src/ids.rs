@@ -136,44 +136,70 @@ fn decode_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
 
 bytes_id!(
     /// A device: its Ed25519 public key in one workspace.
-    DeviceId, 32);
+    DeviceId,
+    32
+);
 bytes_id!(
     /// An envelope; for a control envelope also the id of its operation.
-    EnvelopeId, 32);
+    EnvelopeId,
+    32
+);
 bytes_id!(
     /// A file attached to an answer: BLAKE3 of its ciphertext.
-    FileId, 32);
+    FileId,
+    32
+);
 bytes_id!(
     /// A workspace: the id of its first envelope.
-    WorkspaceId, 32);
+    WorkspaceId,
+    32
+);
 bytes_id!(
     /// A member, derived from their first device ([`MemberId::of_first_device`]).
-    MemberId, 16);
+    MemberId,
+    16
+);
 bytes_id!(
     /// An assessment: the first half of the id of the operation that created it.
-    AssessmentId, 16);
+    AssessmentId,
+    16
+);
 bytes_id!(
     /// A review: the first half of the id of the operation that opened it.
-    ReviewId, 16);
+    ReviewId,
+    16
+);
 bytes_id!(
     /// An action of a plan: random.
-    ActionId, 16);
+    ActionId,
+    16
+);
 bytes_id!(
     /// An invitation: the Ed25519 public key derived from its ticket's secret.
-    InviteId, 32);
+    InviteId,
+    32
+);
 bytes_id!(
     /// A stream of envelopes that build one view: the control history, a lane or a dossier.
-    StreamId, 16);
+    StreamId,
+    16
+);
 bytes_id!(
     /// A content key: BLAKE3 of the key itself.
-    KeyId, 32);
+    KeyId,
+    32
+);
 bytes_id!(
     /// A framework's content: BLAKE3 of its canonical form.
-    FrameworkHash, 32);
+    FrameworkHash,
+    32
+);
 bytes_id!(
     /// An edit of a lane or dossier: the number of its first entry in the document, followed by a
     /// hash of its stream, author and content.
-    EditId, 32);
+    EditId,
+    32
+);
 
 impl KeyId {
     /// Returns the id of `key`.

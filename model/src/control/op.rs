@@ -79,7 +79,7 @@ impl ControlBody {
     ///
     /// For [`ControlOp::Newer`], whose content this version doesn't know.
     pub fn encode(&self) -> Result<Vec<u8>, ControlBodyError> {
-        postcard::to_stdvec(self).map_err(|_err| ControlBodyError)
+        postcard::to_vec(self).map_err(|_err| ControlBodyError)
     }
 
     /// Decodes the content of a control envelope.

@@ -161,7 +161,7 @@ fn every_operation_takes_effect_in_the_compared_histories() {
         let Some(entries) = histories.next() else { panic!("never in effect: {missing:?}") };
         let all = control_entries(&entries);
         for line in fold(&entries).log.iter().filter(|it| it.reject_reason.is_none()) {
-            let number = postcard::to_stdvec(&all[&line.op].body.op).unwrap()[0];
+            let number = postcard::to_vec(&all[&line.op].body.op).unwrap()[0];
             missing.retain(|it| *it != names[usize::from(number)]);
         }
     }

@@ -38,7 +38,7 @@ use zeroize::Zeroizing;
 pub use self::request::RequestFile;
 use super::format_3;
 use crate::format::{
-    encoding::{byte_strings, decode_exact},
+    encoding::{WriterFlavor, byte_strings, decode_exact},
     keys::{
         self, AgeFileError, ContentKey,
         identity::{Identity, identity_of_key},
@@ -245,9 +245,9 @@ pub fn pack_bundle(
         BundleLock::Passphrase(_) => (LockKind::Passphrase, None, false),
     };
     let cover = BundleCover { workspace, created, lock_kind, key, is_for_devices };
-    let out = [MAGIC.as_slice(), &[VERSION]].concat();
-    let out = postcard::to_extend(&cover, out).map_err(not_sealed)?;
-    let mut out = postcard::to_extend(notice, out).map_err(not_sealed)?;
+    let mut out = [MAGIC.as_slice(), &[VERSION]].concat();
+    postcard::to_extend(&cover, &mut out).map_err(not_sealed)?;
+    postcard::to_extend(notice, &mut out).map_err(not_sealed)?;
     encrypt_into(&mut out, lock, &(VERSION, cover, content))?;
     Ok(out)
 }
@@ -272,8 +272,8 @@ fn encrypt_into(
     lock: &BundleLock<'_>,
     content: &(impl Serialize + ?Sized),
 ) -> Result<(), BundleError> {
-    let mut encrypted = encryptor_for(lock)?.wrap_output(out).map_err(not_sealed)?;
-    postcard::to_io(content, &mut encrypted).map_err(not_sealed)?;
+    let writer = WriterFlavor(encryptor_for(lock)?.wrap_output(out).map_err(not_sealed)?);
+    let encrypted = postcard::serialize_with_flavor(content, writer).map_err(not_sealed)?;
     encrypted.finish().map_err(not_sealed)?;
     Ok(())
 }
@@ -298,7 +298,7 @@ fn encryptor_for(lock: &BundleLock<'_>) -> Result<age::Encryptor, BundleError> {
         let holders = key.map(|it| identity_of_key(it).age_identity().to_public());
         // A device with an invalid recipient gets nothing. The others aren't affected.
         let devices = devices.iter().filter_map(|it| keys::parse_recipient(it));
-        let all: Vec<age::x25519::Recipient> = holders.into_iter().chain(devices).collect();
+        let all: Vec<keys::Recipient> = holders.into_iter().chain(devices).collect();
         age::Encryptor::with_recipients(all.iter().map(|it| it as &dyn age::Recipient))
     };
     let encryptor = match lock {

@@ -40,13 +40,19 @@ macro_rules! digest {
 
 digest!(
     /// The first bytes of a device's key: names a group of envelopes on the wire.
-    DevicePrefix, 8);
+    DevicePrefix,
+    8
+);
 digest!(
     /// Digest of a bucket or a group, shortened for the wire.
-    Digest, 12);
+    Digest,
+    12
+);
 digest!(
     /// Digest of all a replica has.
-    RootDigest, 32);
+    RootDigest,
+    32
+);
 
 fn truncate_bytes<const N: usize>(bytes: &[u8; 32]) -> [u8; N] {
     let mut out = [0; N];

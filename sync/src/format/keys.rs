@@ -272,9 +272,13 @@ pub fn encrypt_for(recipient: &str, content: &[u8]) -> Result<Vec<u8>, KeyError>
     age::encrypt(&to, content).map_err(|err| KeyError::NotSealed(err.to_string()))
 }
 
+/// The public key to which files and keys are encrypted.
+#[expect(deprecated, reason = "age prefers post-quantum keys, but format 4 has X25519 keys")]
+pub(crate) type Recipient = age::x25519::Recipient;
+
 /// Reads an `age1…` recipient; `None` if it is malformed, or if encryption for it would be insecure
 /// ([`LOW_ORDER`]).
-pub(crate) fn parse_recipient(text: &str) -> Option<age::x25519::Recipient> {
+pub(crate) fn parse_recipient(text: &str) -> Option<Recipient> {
     let point = recipient_point(text)?;
     let is_insecure = LOW_ORDER.iter().any(|low| same_point(&point, low));
     if is_insecure { None } else { text.parse().ok() }

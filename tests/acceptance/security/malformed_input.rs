@@ -255,7 +255,7 @@ fn malformed_content_in_valid_envelopes_is_refused() {
         nonce: [9; 16],
     };
     let body = ControlBody { parents: vec![EnvelopeId::from_bytes([1; 32])], at: Timestamp(1), op };
-    let valid = [postcard::to_stdvec(&body).unwrap()];
+    let valid = [postcard::to_vec(&body).unwrap()];
     try_malformed(8, &valid, unchanged, |bytes| {
         let body = postcard::from_bytes::<ControlBody>(bytes);
         check_size(bytes, &format!("{body:?}"));
@@ -462,7 +462,7 @@ fn malformed_bundles_and_holdings_are_refused() {
         let author = DeviceId::from_bytes([u8::try_from(n % 3).unwrap(); 32]);
         index.insert(IndexEntry { id, author, seq: n / 3 + 1, is_control: n % 2 == 0 });
     }
-    let valid = [postcard::to_stdvec(&Holdings::of(&index, [])).unwrap()];
+    let valid = [postcard::to_vec(&Holdings::of(&index, [])).unwrap()];
     let accepted = try_malformed(16, &valid, unchanged, |bytes| {
         let Ok(holdings) = postcard::from_bytes::<Holdings>(bytes) else { return false };
         check_size(bytes, &format!("{holdings:?}"));

@@ -22,7 +22,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         let chosen = latest.filter(|(bit, _)| choice >> bit & 1 == 1).map(|(_, it)| *it);
         let mut parents: Vec<EditId> = chosen.collect();
         parents.reverse();
-        let edit = [&postcard::to_stdvec(&parents).unwrap(), content].concat();
+        let edit = [&postcard::to_vec(&parents).unwrap(), content].concat();
         let edit = DocumentEdit::decode(stream, device, &edit).ok();
         edits.extend(edit.map(|it| (it.id, it)));
     }

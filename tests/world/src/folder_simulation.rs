@@ -377,7 +377,7 @@ impl Team {
     /// Restarts a device. Its knowledge of the folder is read from its stored form, or is lost.
     fn restart(&mut self, name: &str) {
         self.world.reopen(name);
-        let stored = postcard::to_stdvec(&self.client(name).sync).expect("it can be stored");
+        let stored = postcard::to_vec(&self.client(name).sync).expect("it can be stored");
         let is_lost = self.rng.once_in(2);
         self.story.push(format!("{name} restarts, and has forgotten the folder: {is_lost}"));
         self.client(name).sync = if is_lost {

@@ -171,7 +171,7 @@ fn send_request<T: DeserializeOwned>(
     request: &PdfRequest,
     limit: Duration,
 ) -> Result<T, String> {
-    let request = postcard::to_stdvec(request).map_err(|err| format!("can't be called: {err}"))?;
+    let request = postcard::to_vec(request).map_err(|err| format!("can't be called: {err}"))?;
     let input = [&request.len().to_le_bytes(), request.as_slice()].concat();
     let output = run_with_input(Command::new(program).arg(TYPESETTER_ARGUMENT), input, limit);
     let Output { status, stdout, stderr } = output

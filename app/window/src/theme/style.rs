@@ -64,7 +64,6 @@ fn visuals(colors: &ThemeColors, theme: Theme) -> Visuals {
     // Tracks of scroll bars have the colour of the surface below them; fields have their own.
     it.extreme_bg_color = egui::Color32::TRANSPARENT;
     it.text_edit_bg_color = Some(colors.card);
-    it.code_bg_color = colors.well;
     it.warn_fg_color = colors.warn.ink;
     it.error_fg_color = colors.bad.ink;
     it.window_fill = colors.card;

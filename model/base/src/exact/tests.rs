@@ -61,7 +61,7 @@ fn json_accepts_whole_numbers_and_texts_but_no_floats() {
     assert_eq!(serde_json::from_str::<Exact>("\"2.6\"").unwrap(), exact("2.6"));
     let err = serde_json::from_str::<Exact>("2.6").unwrap_err().to_string();
     assert!(err.contains("in quotes, like \"2.6\""), "{err}");
-    let bytes = postcard::to_stdvec(&exact("7/3")).unwrap();
+    let bytes = postcard::to_vec(&exact("7/3")).unwrap();
     assert_eq!(postcard::from_bytes::<Exact>(&bytes).unwrap(), exact("7/3"));
 }
 

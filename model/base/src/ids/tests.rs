@@ -8,7 +8,7 @@ fn an_id_is_read_back_from_text_json_and_bytes() {
     assert_eq!(id.to_string().parse(), Ok(id));
     let json = serde_json::to_string(&id).unwrap();
     assert_eq!(serde_json::from_str::<DeviceId>(&json).unwrap(), id);
-    let bytes = postcard::to_stdvec(&id).unwrap();
+    let bytes = postcard::to_vec(&id).unwrap();
     assert_eq!(bytes.len(), 33);
     assert_eq!(postcard::from_bytes::<DeviceId>(&bytes).unwrap(), id);
 }

@@ -162,7 +162,7 @@ fn hex(bytes: &[u8]) -> String {
 fn encode_all(bodies: Vec<ControlBody>) -> String {
     let mut text = String::new();
     for body in bodies {
-        let bytes = postcard::to_stdvec(&body).unwrap();
+        let bytes = postcard::to_vec(&body).unwrap();
         assert_eq!(ControlBody::decode(&bytes), Ok(body));
         writeln!(text, "{}", hex(&bytes)).unwrap();
     }
@@ -287,13 +287,13 @@ fn the_bytes_of_a_delivered_reply_stay_the_same() {
 #[test]
 fn an_operation_of_a_newer_version_is_decoded_with_its_parents_and_time() {
     let known = bodies_of(sign_off_ops()).pop().unwrap();
-    let mut bytes = postcard::to_stdvec(&(&known.parents, known.at, 1_000_u32)).unwrap();
+    let mut bytes = postcard::to_vec(&(&known.parents, known.at, 1_000_u32)).unwrap();
     bytes.extend([7; 9]);
     assert_eq!(
         ControlBody::decode(&bytes),
         Ok(ControlBody { op: ControlOp::Newer, ..known.clone() })
     );
-    let truncated = postcard::to_stdvec(&(&known.parents, known.at)).unwrap();
+    let truncated = postcard::to_vec(&(&known.parents, known.at)).unwrap();
     assert_eq!(ControlBody::decode(&truncated), Err(ControlBodyError));
     assert_eq!(ControlBody { op: ControlOp::Newer, ..known }.encode(), Err(ControlBodyError));
 }
@@ -340,12 +340,12 @@ proptest! {
             .chain(bodies_of(sign_off_ops()))
             .chain(bodies_of(correction_ops()))
             .collect();
-        let mut bytes = postcard::to_stdvec(&bodies[which.index(bodies.len())]).unwrap();
+        let mut bytes = postcard::to_vec(&bodies[which.index(bodies.len())]).unwrap();
         let len = bytes.len();
         bytes[at.index(len)] = byte;
         bytes.truncate(cutoff.index(len) + 1);
         if let Ok(body) = postcard::from_bytes::<ControlBody>(&bytes) {
-            prop_assert_eq!(postcard::from_bytes::<ControlBody>(&postcard::to_stdvec(&body).unwrap()), Ok(body));
+            prop_assert_eq!(postcard::from_bytes::<ControlBody>(&postcard::to_vec(&body).unwrap()), Ok(body));
         }
     }
 }

@@ -72,7 +72,7 @@ fn hostile_edit(random: &mut RandomNumbers, lane: &SharedDocument, known: &[Edit
         for _ in 0..=random.roll(3) {
             corrupt_edit(random, &mut edit, known);
         }
-        return postcard::to_stdvec(&edit).unwrap();
+        return postcard::to_vec(&edit).unwrap();
     }
     for _ in 0..=random.roll(3) {
         let at = random.roll(bytes.len());
@@ -197,7 +197,7 @@ fn hostile_splice(
     if random.roll(8) > 0 {
         edit.start = dossier.next_start(&edit.parents).max(lowest_start(&texts));
     }
-    let mut bytes = postcard::to_stdvec(&(edit, texts)).unwrap();
+    let mut bytes = postcard::to_vec(&(edit, texts)).unwrap();
     if random.roll(8) == 0 {
         let at = random.roll(bytes.len());
         bytes[at] = random.byte();

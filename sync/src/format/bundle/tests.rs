@@ -126,7 +126,7 @@ fn a_replaced_cover_is_detected() {
     let bytes = bundle_for_ana();
     let (cover, locked) = BundleCover::parse_cover(&bytes).unwrap();
     let forged = BundleCover { created: Timestamp(1), ..cover };
-    let forged = postcard::to_stdvec(&forged).unwrap();
+    let forged = postcard::to_vec(&forged).unwrap();
     let refused = open_as(&[&bytes[..13], &forged, locked].concat(), &ana());
     assert_eq!(refused, Err(BundleError::Damaged));
 }

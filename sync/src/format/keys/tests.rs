@@ -41,7 +41,7 @@ fn a_sealed_key_that_was_altered_is_refused() {
 
 #[test]
 fn sealed_data_must_be_a_single_key() {
-    let to: age::x25519::Recipient = ann().device_card("laptop").recipient.parse().unwrap();
+    let to: Recipient = ann().device_card("laptop").recipient.parse().unwrap();
     for content in [b"short".as_slice(), &[0; 33], &[0; 500]] {
         let sealed = age::encrypt(&to, content).unwrap();
         assert_eq!(unwrap_key(&sealed, &ann()), Err(KeyError::Damaged));
@@ -73,7 +73,7 @@ fn the_list_of_weak_points_is_correct() {
     let panics = LOW_ORDER.map(|weak_point| {
         let point =
             data_encoding::HEXLOWER.decode(weak_point.as_bytes()).unwrap().try_into().unwrap();
-        let to: age::x25519::Recipient = recipient(&point).parse().unwrap();
+        let to: Recipient = recipient(&point).parse().unwrap();
         std::panic::catch_unwind(|| age::encrypt(&to, b"key").is_ok()).is_err()
     });
     std::panic::set_hook(previous_hook);

@@ -73,12 +73,12 @@ impl Team {
 
     fn write_entry(&mut self, kind: EnvelopeKind, key: &str, text: &str) {
         let edit = (Vec::<EditId>::new(), 1_u32, NOW, BTreeMap::from([(key, text)]));
-        self.write_edit(kind, &postcard::to_stdvec(&edit).unwrap());
+        self.write_edit(kind, &postcard::to_vec(&edit).unwrap());
     }
 
     /// Writes an operation from its number and fields.
     fn write_operation(&mut self, op: impl serde::Serialize) {
-        let body = postcard::to_stdvec(&(self.ben.control().next_parents(), NOW, op)).unwrap();
+        let body = postcard::to_vec(&(self.ben.control().next_parents(), NOW, op)).unwrap();
         self.write(EnvelopeKind::Control, StreamId::CONTROL, &body);
     }
 

@@ -338,7 +338,9 @@ impl From<rusqlite::Error> for StoreError {
         let damaged = |what: &str| Self::Damaged { what: what.to_owned() };
         match err.sqlite_error_code() {
             Some(_)
-                if err.sqlite_error().is_some_and(|it| it.extended_code == SHARED_MEMORY_FULL) =>
+                if err
+                    .sqlite_error()
+                    .is_some_and(|it| it.extended_code.get() == SHARED_MEMORY_FULL) =>
             {
                 Self::Full
             }

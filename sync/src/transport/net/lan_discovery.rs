@@ -5,7 +5,6 @@
 //! revealed on the network, and an announcement can't name a relay to contact.
 
 use std::{
-    convert::Infallible,
     future::pending,
     net::{IpAddr, SocketAddr},
     time::Duration,
@@ -60,7 +59,7 @@ impl Discovery {
 
     /// Announces this device and reports others. The library's cadence and sockets are fixed, so
     /// each call starts it again.
-    async fn listen(&self, cadence: Duration) -> Infallible {
+    async fn listen(&self, cadence: Duration) -> ! {
         let started = MdnsAddressLookup::builder()
             .service_name(&self.service)
             .addr_filter(AddrFilter::ip_only())
@@ -71,7 +70,7 @@ impl Discovery {
             .send_if_modified(|it| std::mem::replace(&mut it.problem, problem) != it.problem);
         let Ok(mdns) = started.inspect_err(|error| tracing::info!(%error, "discovery can't start"))
         else {
-            return pending().await;
+            pending::<!>().await
         };
         let mut events = mdns.subscribe().await;
         let mut own_addresses = self.endpoint.watch_addr().stream();
@@ -79,7 +78,7 @@ impl Discovery {
             tokio::select! {
                 Some(own) = own_addresses.next() => mdns.publish(&own.into()),
                 Some(event) = events.next() => self.report(event).await,
-                else => return pending().await,
+                else => pending::<!>().await,
             }
         }
     }

@@ -137,7 +137,7 @@ impl Proxy {
 fn is_listed(relay: &RelayUrl, hosts: &str) -> bool {
     // The matcher only reports an exception to a proxy, so it is given one. It takes `*` for every
     // name, but not for every IP address.
-    let matcher = Matcher::builder().all("http://proxy").no(hosts).build();
+    let matcher = Matcher::builder().all("http://proxy").no(hosts).build_lossy();
     hosts.trim() == "*" || relay.as_str().parse().is_ok_and(|it| matcher.intercept(&it).is_none())
 }
 

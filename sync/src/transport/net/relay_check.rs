@@ -4,7 +4,7 @@
 //! iroh gives no reason while it has never reached a relay, so the reason comes from a connection
 //! of our own.
 
-use std::{convert::Infallible, future::pending, io, time::Duration};
+use std::{future::pending, io, time::Duration};
 
 use iroh::{Endpoint, SecretKey, Watcher as _};
 use iroh_relay::{
@@ -212,8 +212,8 @@ async fn probe_while_needed(
     endpoint: &Endpoint,
     policy: &NetworkPolicy,
     peer_count: &mut watch::Receiver<usize>,
-) -> Infallible {
-    let Some(home) = endpoint.home_relay_status().get().pop() else { return pending().await };
+) -> ! {
+    let Some(home) = endpoint.home_relay_status().get().pop() else { pending::<!>().await };
     loop {
         probe_only(endpoint, policy, |it| it == home.url()).await;
         loop {

@@ -2,7 +2,6 @@
 
 use std::{
     collections::BTreeSet,
-    convert::Infallible,
     fs::{self, File},
     io::{self, Write as _},
     path::PathBuf,
@@ -57,7 +56,7 @@ impl<'a> Notifier<'a> {
 
     /// Shows notifications as they come to apply, and keeps the end of the duty in line with the
     /// due dates.
-    pub(super) async fn watch(&mut self, session: &CliSession) -> Infallible {
+    pub(super) async fn watch(&mut self, session: &CliSession) -> ! {
         let mut changes = session.node().watch_state();
         loop {
             changes.mark_unchanged();
