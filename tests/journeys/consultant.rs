@@ -83,7 +83,7 @@ fn retest(mara: &mut User) -> String {
     let (_, fixed) = page.split_once("Fixed").unwrap();
     board::assert_says(fixed, &[RETEST]);
     assert_eq!(mara.plan().open_findings(), before.open_findings() - 1);
-    assert!(mara.workspace().current_review().unwrap().result == signed);
+    assert_eq!(mara.workspace().current_review().unwrap().result, signed);
     page
 }
 

@@ -263,7 +263,7 @@ fn review_again(mut mara: User, file: &Path) {
             field.level(3).filter(|_| index != 22)
         } else if own.next_back().unwrap().title == field.title {
             assert!(field.title.starts_with(TICK));
-            Some(field.choices[0].as_str()).filter(|_| index != 23)
+            (index != 23).then(|| field.choices[0].as_str())
         } else {
             None
         }

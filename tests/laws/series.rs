@@ -567,7 +567,7 @@ impl Series {
             // A reason that names a respondent is never printed. Some series have none to name.
             let workspace = self.snapshot();
             let respondent = workspace.members.values().find(|it| it.name.starts_with(RESPONDENT));
-            let reason = respondent.map(|_| format!("{RESPONDENT} is right")).unwrap_or_default();
+            let reason = respondent.map_or_default(|_| format!("{RESPONDENT} is right"));
             self.commit(&Agree { review, question, value, decision, reason, dissent: Vec::new() });
         }
     }

@@ -1,13 +1,7 @@
 //! Helpers that drive the window without a display. They find widgets by their accessible names, as
 //! a screen reader does. The tests of the window and the acceptance tests share them.
 
-#![expect(
-    clippy::indexing_slicing,
-    clippy::missing_panics_doc,
-    clippy::panic,
-    clippy::unwrap_used,
-    reason = "a helper fails its test by panicking"
-)]
+#![expect(clippy::missing_panics_doc, reason = "a helper fails its test by panicking")]
 
 mod contact_sheet;
 mod dialog_rules;

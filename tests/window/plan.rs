@@ -640,7 +640,7 @@ fn stored_plan(window: &Harness<'_, App>) -> ActionPlan {
     let node_state = app.node_state();
     let found =
         node_state.workspaces.values().next().and_then(|it| it.workspace.plans.values().next());
-    found.map(|it| ActionPlan::clone(it)).unwrap_or_default()
+    found.map_or_default(|it| ActionPlan::clone(it))
 }
 
 /// Opens a window over a real node, in a review with one answer below its target.

@@ -47,7 +47,7 @@ fn twins() -> [NodeState; 2] {
 }
 
 fn assert_same(pair: &[Visible; 2], seal: Seal) {
-    assert!(pair[0] == pair[1]);
+    assert_eq!(pair[0], pair[1]);
     let [first, second] = pair.each_ref().map(|it| it.current_review().unwrap());
     // The comparison above skips derived values.
     assert_eq!(*first.disagreements, *second.disagreements);

@@ -534,7 +534,10 @@ impl CliSession {
     /// Never returns.
     pub(super) async fn print_dated_events(&self) -> ! {
         let add_date = |line: String| format!("{} {line}", local_time::format_minute(clock::now()));
-        if self.verbose { std::future::pending().await } else { self.print_events(add_date).await }
+        if self.verbose {
+            std::future::pending::<!>().await;
+        }
+        self.print_events(add_date).await
     }
 
     /// Prints each event to standard error. Never returns.

@@ -105,8 +105,7 @@ fn the_overview_fits_one_screen_and_names_every_command() {
 fn every_example_in_the_help_parses() {
     let muster = CliArgs::command();
     for path in help::command_paths(&muster) {
-        let help =
-            find(&muster, &path).get_after_help().map(ToString::to_string).unwrap_or_default();
+        let help = find(&muster, &path).get_after_help().map_or_default(ToString::to_string);
         for line in help.lines().filter(|it| it.starts_with("  muster ")) {
             assert!(parse(&words(line)).is_ok(), "{line}");
         }

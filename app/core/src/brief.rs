@@ -193,7 +193,7 @@ struct BriefSource<'a> {
 impl BriefSource<'_> {
     /// Returns the title of the previous review; empty if there is none.
     fn previous_title(&self) -> String {
-        self.before.as_ref().map(|it| it.previous.title.clone()).unwrap_or_default()
+        self.before.as_ref().map_or_default(|it| it.previous.title.clone())
     }
 }
 
@@ -252,7 +252,7 @@ impl Brief {
             new_rule: edition::describe_new_rule(&source).unwrap_or_default(),
             unrated_beside_top: examination::name_unrated_beside_top(now).unwrap_or_default(),
             recalculation: describe_recalculation(workspace, review).unwrap_or_default(),
-            summary: workspace.written_summary(review).map(|it| it.text).unwrap_or_default(),
+            summary: workspace.written_summary(review).map_or_default(|it| it.text),
             paragraphs: written_paragraphs(workspace, review),
             essentials: examination::list_essentials(now, &ranked),
             overall: OverallScore::new(&source),

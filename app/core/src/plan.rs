@@ -369,11 +369,8 @@ impl PlanAction {
             (ActionState::InProgress, None) => Progress::InProgress,
             (ActionState::Open, None) => Progress::Open,
         };
-        let first = workspace
-            .plans
-            .get(&review.assessment)
-            .map(|it| it.estimate(action))
-            .unwrap_or_default();
+        let first =
+            workspace.plans.get(&review.assessment).map_or_default(|it| it.estimate(action));
         let subject = workspace.framework_of(review).zip(action.node.as_ref());
         let about = subject.and_then(|(framework, id)| {
             Some(labels::question_title(framework, framework.node(id)?))
@@ -384,7 +381,7 @@ impl PlanAction {
             title: action.title.clone(),
             description: action.description.clone(),
             origin: action.origin.clone(),
-            review_title: planned_in.map(|it| it.title.clone()).unwrap_or_default(),
+            review_title: planned_in.map_or_default(|it| it.title.clone()),
             node: action.node.clone(),
             about: about.unwrap_or_default(),
             owner: action.owner.clone(),

@@ -127,7 +127,7 @@ pub(super) async fn create(
 ) -> Result<(), DemoError> {
     let snapshot = facilitator.workspace(workspace)?;
     let review = facilitator.review(workspace)?;
-    let findings = Brief::new(&snapshot, &review).map(|it| it.findings).unwrap_or_default();
+    let findings = Brief::new(&snapshot, &review).map_or_default(|it| it.findings);
     let framework = default_framework()?;
     let mut entries = Vec::new();
     let mut add = |owner, fields: Vec<ActionEntry>| {
@@ -140,7 +140,7 @@ pub(super) async fn create(
     for action in &ACTIONS {
         let question = find_node(action.question)?;
         let finding = findings.iter().find(|it| it.questions.contains(&question));
-        let mut fields = finding.map(BriefFinding::link_entries).unwrap_or_default();
+        let mut fields = finding.map_or_default(BriefFinding::link_entries);
         let own = [
             ActionEntry::Title(action.title.to_owned()),
             ActionEntry::Node(Some(question)),

@@ -223,7 +223,7 @@ impl WriteForm {
         let has_choice = parts.len() > 1;
         let same =
             self.book.form(self.review.id).filter(|it| it.tool == self.tool && it.parts == parts);
-        let link = same.map(|it| it.link.clone()).unwrap_or_default();
+        let link = same.map_or_default(|it| it.link.clone());
         FormOutline { review: self.review.id, tool: self.tool, parts, has_choice, link }
     }
 

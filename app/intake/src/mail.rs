@@ -294,7 +294,7 @@ fn read_headers(headers: &[MailHeader<'_>]) -> ReceivedMail {
     let value = |name: &str| headers.get_first_value(name).unwrap_or_default();
     let from = headers.get_first_header("From");
     let from = from.and_then(|it| mailparse::addrparse_header(it).ok()?.extract_single_info());
-    let address = from.as_ref().map(|it| clean_sender(&it.addr)).unwrap_or_default();
+    let address = from.as_ref().map_or_default(|it| clean_sender(&it.addr));
     let name = from.and_then(|it| it.display_name).filter(|it| !it.trim().is_empty());
     ReceivedMail {
         sender: name.map_or_else(|| address.clone(), |it| clean_sender(&it)),
@@ -312,7 +312,7 @@ fn read_headers(headers: &[MailHeader<'_>]) -> ReceivedMail {
 
 /// Returns the value of a header in lower case, without decoding it; empty if there is none.
 fn raw_value(headers: &[MailHeader<'_>], name: &str) -> String {
-    let raw = headers.get_first_header(name).map(MailHeader::get_value_raw).unwrap_or_default();
+    let raw = headers.get_first_header(name).map_or_default(MailHeader::get_value_raw);
     String::from_utf8_lossy(raw).trim().to_lowercase()
 }
 

@@ -95,7 +95,7 @@ pub(crate) fn list_exported_actions(
             .map(|(book, it)| book.owner_address(list.newest.id, it));
         ExportedAction {
             action: PlanAction::new(workspace, review, action, view.day),
-            finding: finding.map(|it| it.title.clone()).unwrap_or_default(),
+            finding: finding.map_or_default(|it| it.title.clone()),
             severity: finding.map_or("", |it| labels::severity(it.severity)),
             reason: reason.unwrap_or_default(),
             address: address.unwrap_or_default().to_owned(),
@@ -173,7 +173,7 @@ pub(super) fn table_rows(actions: &[ExportedAction]) -> Vec<Vec<String>> {
 
 fn table_row(exported: &ExportedAction) -> Vec<String> {
     let action = &exported.action;
-    let day = |date: Option<Date>| date.map(|it| it.to_string()).unwrap_or_default();
+    let day = |date: Option<Date>| date.map_or_default(|it| it.to_string());
     let (origin, origin_of) = match &action.origin {
         None => ("", String::new()),
         Some(action::ActionOrigin::Gap(node)) => ("gap", node.to_string()),
@@ -187,11 +187,11 @@ fn table_row(exported: &ExportedAction) -> Vec<String> {
         day(action.status.closed_on()),
         action.owner_name.clone(),
         day(action.due),
-        action.node.as_ref().map(ToString::to_string).unwrap_or_default(),
+        action.node.as_ref().map_or_default(ToString::to_string),
         action.description.clone(),
         origin.to_owned(),
         origin_of,
-        action.cost.as_ref().map(ToString::to_string).unwrap_or_default(),
+        action.cost.as_ref().map_or_default(ToString::to_string),
         action.about.clone(),
         if action.is_overdue() { "yes" } else { "" }.to_owned(),
         action.review_title.clone(),

@@ -49,7 +49,7 @@ fn answer_row(
     let mut cells = sheet::cells_of(&record.full_framework, &question.id, answer.as_ref());
     cells.push(question.dimension.clone());
     cells.push(question.title.clone());
-    cells.push(respondent_answer.map(describe_remarks).unwrap_or_default());
+    cells.push(respondent_answer.map_or_default(describe_remarks));
     cells.push(respondent_answer.map_or_else(String::new, |it| it.by.clone()));
     cells
 }

@@ -162,10 +162,7 @@ impl ReportFacts {
             framework: framework_facts(framework),
             review: review_facts(workspace, review),
             page: brief.as_ref().map(|it| BoardSummary::new(workspace, review, it, today)),
-            dimensions: brief
-                .as_ref()
-                .map(|it| chapters::gather_dimensions(source, it))
-                .unwrap_or_default(),
+            dimensions: brief.as_ref().map_or_default(|it| chapters::gather_dimensions(source, it)),
             offered_routines: if brief.is_some() {
                 list_offered_routines(source)
             } else {

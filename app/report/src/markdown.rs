@@ -76,7 +76,7 @@ fn write_remarks(out: &mut String, remarks: &[[String; 2]]) {
 }
 
 fn write_row(out: &mut String, row: &PrintedRow) {
-    let severity = row.severity.map(labels::severity).unwrap_or_default();
+    let severity = row.severity.map_or_default(labels::severity);
     let [due, cost] =
         [&row.due, &row.cost].map(|[value, warning]| labels::join_filled(&[value, warning], ", "));
     let [title, detail, work] =

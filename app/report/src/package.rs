@@ -189,7 +189,7 @@ pub fn list_entries(
         let mut paths = PackagePaths::new(tr!("package-folder"), names);
         let checks = checks_by_question(source);
         for question in source.framework.questions() {
-            let checks = checks.get(&question.id).map(Vec::as_slice).unwrap_or_default();
+            let checks = checks.get(&question.id).map_or_default(Vec::as_slice);
             entries.extend(list_attachments(source, question, checks, &mut paths));
         }
         Ok(entries)

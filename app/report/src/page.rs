@@ -344,7 +344,7 @@ pub(crate) fn print_rest(
 }
 
 fn name_item(item: &OpenItem, characters: usize) -> String {
-    let severity = item.severity.map(|it| labels::severity(it).to_lowercase()).unwrap_or_default();
+    let severity = item.severity.map_or_default(|it| labels::severity(it).to_lowercase());
     let accepted =
         if item.state == Some(FindingState::Accepted) { tr!("brief-state-accepted") } else { "" };
     let title = one_line(&item.title, characters);

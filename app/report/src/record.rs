@@ -104,7 +104,7 @@ impl RecordFacts {
         let plan = PlanView::new(workspace, review, plan_day);
         let name = |it| source.name_of(it);
         let formatter = DecisionFormatter { framework, name: &name };
-        let mut checks = brief.as_ref().map(|it| it.checks.clone()).unwrap_or_default();
+        let mut checks = brief.as_ref().map_or_default(|it| it.checks.clone());
         checks.extend(facts::later_checks(source));
         let mut recorded = recorded_review(source);
         recorded.remarks.extend(describe_recalculation(workspace, review));
@@ -115,7 +115,7 @@ impl RecordFacts {
             assessment: facts::assessment_facts(workspace, review),
             framework: facts::framework_facts(framework),
             review: recorded,
-            summary: brief.as_ref().map(|it| it.summary.clone()).unwrap_or_default(),
+            summary: brief.as_ref().map_or_default(|it| it.summary.clone()),
             result: brief.map(|it| it.calculation),
             checks,
             people: people::gather_people(source),

@@ -174,7 +174,7 @@ impl UseCase for ShareReport {
         let paths = |all: &[PackageEntry]| all.iter().map(|it| it.path().to_owned()).collect();
         let facts = ReportSaved {
             record: self.options.kind == ReportKind::Record,
-            file: self.file.as_ref().map(|it| it.display().to_string()).unwrap_or_default(),
+            file: self.file.as_ref().map_or_default(|it| it.display().to_string()),
             extension: if self.package.is_some() {
                 package::EXTENSION
             } else {

@@ -66,7 +66,7 @@ impl SheetCell {
     fn day(day: Option<Date>) -> Self {
         match day {
             Some(day) if day.parts().0 >= FIRST_YEAR => Self::Day(day),
-            other => Self::text(other.map(labels::format_day).unwrap_or_default()),
+            other => Self::text(other.map_or_default(labels::format_day)),
         }
     }
 

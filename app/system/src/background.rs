@@ -197,7 +197,7 @@ impl BackgroundSync {
         if self.needed_until() == end {
             return Ok(());
         }
-        self.write(NEEDED_FILE, &end.map(|it| it.0.to_string()).unwrap_or_default())
+        self.write(NEEDED_FILE, &end.map_or_default(|it| it.0.to_string()))
     }
 
     fn needed_until(&self) -> Option<Timestamp> {

@@ -72,7 +72,7 @@ impl MachineSettings {
 
     /// Reads the file as it is now.
     pub fn read() -> Self {
-        let of_machine = usual_path().map(|it| Self::read_trusted(&it)).unwrap_or_default();
+        let of_machine = usual_path().map_or_default(|it| Self::read_trusted(&it));
         match env::var_os(TRIAL_VARIABLE) {
             Some(path) if of_machine.file == SettingsFile::Missing => {
                 Self::read_file(Path::new(&path))

@@ -178,7 +178,7 @@ pub struct CommandLabel {
 impl CommandLabel {
     /// Returns the name of the keyboard shortcut, such as `Ctrl+Shift+Z`; empty if there is none.
     pub fn shortcut(&self) -> String {
-        self.keys.map(KeyShortcut::text).unwrap_or_default()
+        self.keys.map_or_default(KeyShortcut::text)
     }
 }
 

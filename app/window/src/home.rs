@@ -141,7 +141,7 @@ fn draw_locked_workspace(
             }
         });
     });
-    let folder = path.file_name().map(|it| it.to_string_lossy().into_owned()).unwrap_or_default();
+    let folder = path.file_name().map_or_default(|it| it.to_string_lossy().into_owned());
     text::small(ui, &tr!("home-locked-about", folder = folder));
 }
 

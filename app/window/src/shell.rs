@@ -258,7 +258,7 @@ fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let Some(pressed) = toast::stack(ui, &toasts) else { return };
     let (ToastAction::Close(id) | ToastAction::Offer(id, _)) = pressed;
     let message = cx.state.toasts.visible().into_iter().find(|it| it.id == id);
-    let offer = message.map(|it| it.offer.clone()).unwrap_or_default();
+    let offer = message.map_or_default(|it| it.offer.clone());
     cx.effects.extend(match (pressed, offer) {
         (ToastAction::Close(id), _) => Some(Effect::CloseToast(id)),
         (ToastAction::Offer(_, 0), ToastOffer::File(path)) => Some(Effect::ShowInFolder(path)),

@@ -136,7 +136,7 @@ impl WindowState {
     /// shown.
     pub fn library_folders(&self) -> Vec<PathBuf> {
         let roots = |it| library::roots(it, self.workspace_folder());
-        self.data_dir.as_deref().map(roots).unwrap_or_default()
+        self.data_dir.as_deref().map_or_default(roots)
     }
 
     /// Sets the data directory, and takes the user's name from its profile, which the command line

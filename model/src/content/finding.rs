@@ -200,7 +200,7 @@ impl FindingRecord {
     }
 
     pub fn state(&self) -> FindingState {
-        self.change.as_ref().map(|it| it.state).unwrap_or_default()
+        self.change.as_ref().map_or_default(|it| it.state)
     }
 
     /// Sets the field of `entry`.

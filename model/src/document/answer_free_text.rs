@@ -316,7 +316,7 @@ impl AnswerFreeText {
                 used.push(text);
             }
         }
-        let pieces = evidence.map(|it| it.content.evidence()).unwrap_or_default();
+        let pieces = evidence.map_or_default(|it| it.content.evidence());
         for (placeholder, piece) in answer.evidence.iter_mut().zip(pieces) {
             if piece.withheld() == *placeholder {
                 *placeholder = piece;

@@ -99,8 +99,7 @@ impl Lane<'_> {
         let stored = store_answer(answer.as_ref());
         let is_complete = stored == text || {
             let mark = serde_json::from_str::<ReplacementMark>(text);
-            let marked =
-                mark_replaced(stored, &mark.map(|it| it.replaces_sealed).unwrap_or_default());
+            let marked = mark_replaced(stored, &mark.map_or_default(|it| it.replaces_sealed));
             is_fully_read(text, serde_json::from_str::<Value>(&marked).ok())
         };
         is_complete && answer.is_none_or(|it| is_known_evidence(&it.evidence))

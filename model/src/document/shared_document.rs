@@ -444,7 +444,7 @@ impl SharedDocument {
             }
             let change = self.change_of(&written.edit);
             let meta = change.and_then(|it| self.automerge.get_change_meta_by_hash(&it));
-            let replaced = meta.map(|it| self.values_after(key, &it.deps)).unwrap_or_default();
+            let replaced = meta.map_or_default(|it| self.values_after(key, &it.deps));
             to_visit.extend(replaced.iter().cloned());
             found.insert(written.edit, PastValue { written, replaced });
         }

@@ -132,11 +132,8 @@ impl Intent for WriteSummary {
         LimitedText::Summary.check_length(&text, MAX_JUDGEMENT_TEXT)?;
         let review = context.workspace.review(self.review)?;
         let result = review.shareable().ok().and_then(|it| it.result.as_deref());
-        let summary = WrittenSummary {
-            text,
-            day: context.today,
-            about: result.map(result_mark).unwrap_or_default(),
-        };
+        let summary =
+            WrittenSummary { text, day: context.today, about: result.map_or_default(result_mark) };
         Ok(prepare_follow_up(
             context,
             review.assessment,

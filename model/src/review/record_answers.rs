@@ -166,7 +166,7 @@ impl AddEvidence {
     /// Returns the kind that evidence for `question` has by default: the one that it asks for, or
     /// else none.
     pub fn suggested_kind(question: &Node) -> String {
-        question.evidence.as_ref().map(|it| it.kind.clone()).unwrap_or_default()
+        question.evidence.as_ref().map_or_default(|it| it.kind.clone())
     }
 }
 

@@ -94,8 +94,7 @@ impl Review {
     pub fn ranked_questions<'a>(&'a self, framework: &'a Framework) -> Vec<QuestionStanding<'a>> {
         let scored = self.inputs.as_ref().zip(self.result.as_ref());
         scored
-            .map(|(inputs, outcome)| advice::rank_questions(framework, inputs, outcome))
-            .unwrap_or_default()
+            .map_or_default(|(inputs, outcome)| advice::rank_questions(framework, inputs, outcome))
     }
 
     /// Returns the questions that most deserve a check; none while the answers are hidden.

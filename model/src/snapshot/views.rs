@@ -216,7 +216,7 @@ impl WorkspaceViews {
         Arc::make_mut(&mut self.entries).insert(id, entry);
         self.checked_proofs.insert(id, OnceLock::new());
         let next_state = self.next_state.take().filter(|&(tried, _)| tried == id);
-        self.control = next_state.map(|(_, state)| state).unwrap_or_default();
+        self.control = next_state.map_or_default(|(_, state)| state);
         self.is_up_to_date = false;
     }
 
@@ -410,7 +410,7 @@ impl WorkspaceViews {
         only_member: Option<MemberId>,
     ) -> QuestionHistory {
         let folded = self.control().reviews.get(&review);
-        let mut people = folded.map(|it| self.documents.counted_members(it)).unwrap_or_default();
+        let mut people = folded.map_or_default(|it| self.documents.counted_members(it));
         people.retain(|member| only_member.is_none_or(|it| it == *member));
         people.retain(|member| folded.is_some_and(|it| self.may_read_lane(it, *member)));
         let folded = folded.filter(|it| it.is_pinned());

@@ -232,7 +232,7 @@ impl EnvelopeIndex {
         bucket: u32,
     ) -> impl ExactSizeIterator<Item = (EnvelopeId, bool)> {
         let bucket = self.groups.get(&prefix).and_then(|group| group.buckets.get(&bucket));
-        bucket.map(|it| it.ids.iter()).unwrap_or_default().map(|((_, id), control)| (*id, *control))
+        bucket.map_or_default(|it| it.ids.iter()).map(|((_, id), control)| (*id, *control))
     }
 
     /// Returns the ids in a group, ordered by sequence number.

@@ -291,7 +291,7 @@ impl OpenWorkspace {
 
     /// Shows `notice` for the rest of this run, after any earlier one.
     pub(super) fn add_repair_notice(&mut self, notice: &str) {
-        let earlier = self.repair_notice.take().map(|it| it + "; ").unwrap_or_default();
+        let earlier = self.repair_notice.take().map_or_default(|it| it + "; ");
         self.repair_notice = Some(earlier + notice);
         self.has_changed = true;
     }
@@ -511,7 +511,7 @@ impl OpenWorkspace {
         let not_in_folder = own_envelopes.saturating_sub(self.own_envelopes_in_folders());
         let only_here = only_here.min(to_usize(not_in_folder).saturating_add(unsent));
         let address = self.network.as_ref().map(|it| it.net.address());
-        let health = self.network.as_ref().map(|it| it.net.health()).unwrap_or_default();
+        let health = self.network.as_ref().map_or_default(|it| it.net.health());
         let folders = self.folder_statuses();
         let sync = SyncState {
             deliveries: self.deliveries(&peers, &folders),

@@ -406,7 +406,7 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let framework = Framework::parse_received(pack).map_err(|problems| {
-            let first = problems.first().map(ToString::to_string).unwrap_or_default();
+            let first = problems.first().map_or_default(ToString::to_string);
             WriteError::Refused(Refusal::BadPack { problems: problems.len(), first })
         })?;
         let hash = framework.hash();

@@ -108,7 +108,7 @@ fn a_damaged_foreign_or_outdated_attachment_gets_one_sentence_and_changes_nothin
     ] {
         let output = ben.run(&["import", &receive(&ben, "", bytes)]);
         said.extend([output.out, output.err]);
-        assert!(*ben.snapshot().workspace == before);
+        assert_eq!(*ben.snapshot().workspace, before);
     }
     expect_test::expect![[r"
         muster: The file was truncated or altered.

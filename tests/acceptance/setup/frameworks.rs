@@ -60,7 +60,7 @@ pub(crate) fn answer_by_sheet(device: &Device, framework: &str) {
         if !is_assigned || index % 11 == 10 {
             continue;
         }
-        match question["levels"].as_array().map(Vec::as_slice).unwrap_or_default() {
+        match question["levels"].as_array().map_or_default(Vec::as_slice) {
             // An open question takes a text or a number; “30” is valid as either.
             [] => writeln!(filled, "{id},,30").unwrap(),
             levels => {

@@ -170,7 +170,7 @@ fn a_copied_folder_and_a_bundle_with_a_passphrase_restore_too() {
     fs::remove_file(ana.log().with_file_name("key")).unwrap();
     let copy = read_files(&ana.dir);
     assert_guests_speak(&ana.restore_beside("two", &code, &[ana.dir.to_str().unwrap()]), &["Dora"]);
-    assert!(read_files(&ana.dir) == copy);
+    assert_eq!(read_files(&ana.dir), copy);
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn a_copied_folder_brings_back_answers_that_never_left_it_or_says_that_they_are_
     let source = [ana.dir.to_str().unwrap()];
     let copy = read_files(&ana.dir);
     assert_guests_speak(&ana.restore_beside("one", &code, &source), &["Dora"]);
-    assert!(read_files(&ana.dir) == copy);
+    assert_eq!(read_files(&ana.dir), copy);
 
     let key = ana.log().with_file_name("key");
     let aside = ana.dir.with_file_name("key");

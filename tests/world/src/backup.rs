@@ -1,8 +1,6 @@
 //! The owners' backups. Whenever one counts as backed up, the code on its user's paper has to bring
 //! everything back.
 
-#![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
-
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::Arc,

@@ -164,20 +164,17 @@ impl AgeFileSecrets {
     }
 }
 
-#[expect(clippy::expect_used, reason = "32 bytes are within what HKDF gives")]
 fn derive_key(secret: &[u8], salt: &[u8], purpose: &[u8]) -> [u8; 32] {
     let mut out = [0; 32];
     Hkdf::<Sha256>::new(Some(salt), secret).expand(purpose, &mut out).expect("32 bytes are few");
     out
 }
 
-#[expect(clippy::expect_used, reason = "a few bytes are not too long for the cipher")]
 fn encrypt(key: [u8; 32], nonce: [u8; 12], plain: &[u8]) -> Vec<u8> {
     let cipher = ChaCha20Poly1305::new(&key.into());
     cipher.encrypt(&Nonce::from(nonce), plain).expect("a few bytes are not too many")
 }
 
-#[expect(clippy::expect_used, reason = "HMAC takes keys of any length")]
 fn compute_mac(key: [u8; 32], text: &[u8]) -> Vec<u8> {
     let mut hmac = Hmac::<Sha256>::new_from_slice(&key).expect("HMAC takes keys of any length");
     hmac.update(text);

@@ -8,8 +8,6 @@
 //!
 //! A seed determines the events and the records. The encryption of the files is random.
 
-#![expect(clippy::expect_used, clippy::panic, reason = "a broken simulation is a failed test")]
-
 mod backup;
 mod check;
 mod cloud;
@@ -175,7 +173,7 @@ impl Team {
 
     fn any_device(&mut self) -> String {
         let names: Vec<&String> = self.clients.keys().collect();
-        self.rng.one_of(&names).map(|it| (*it).clone()).unwrap_or_default()
+        self.rng.one_of(&names).map_or_default(|it| (*it).clone())
     }
 
     /// Plays one event out of the first `choices`.

@@ -4,8 +4,6 @@
 //! writes with all of them, and reaches any colleague at any time. In an *honest* one they only
 //! work on until they hear of it.
 
-#![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{DeviceId, EnvelopeId, MemberId, ReviewId};
@@ -243,8 +241,7 @@ impl<'a> Story<'a> {
             .snapshot(name)
             .reviews
             .get(&current.id)
-            .map(|it| it.fingerprint.clone())
-            .unwrap_or_default();
+            .map_or_default(|it| it.fingerprint.clone());
         self.attempt(name, Edit::Finish { review: current.id, fingerprint, note: String::new() });
     }
 

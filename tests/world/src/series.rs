@@ -4,8 +4,6 @@
 //! Muster, at most 25. The others are guests who return a sheet. Each review gets decisions,
 //! findings, a summary and actions with owners, and is finished before the next one opens.
 
-#![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
-
 mod conclusions;
 mod saved;
 

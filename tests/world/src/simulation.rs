@@ -147,7 +147,6 @@ pub fn run_seeds(seeds: Range<u64>, devices: usize, steps: usize) -> RunSummary 
     sum
 }
 
-#[expect(clippy::panic, reason = "a broken simulation is a failed test")]
 fn report_failure(scenario: &Scenario, error: &str) {
     let (shortest, shortest_error) = shrink(scenario, error);
     panic!(

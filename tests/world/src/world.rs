@@ -4,8 +4,6 @@
 //! its bytes are always the same. *Due operations* are those that a replica writes by itself, such
 //! as keys for new members.
 
-#![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
-
 mod copies;
 mod exchange;
 mod story;
@@ -240,7 +238,7 @@ impl World {
 
     /// Returns the person who uses the device `name`.
     pub fn person(&mut self, name: &str) -> String {
-        self.snapshot(name).own_member().map(|it| it.name.clone()).unwrap_or_default()
+        self.snapshot(name).own_member().map_or_default(|it| it.name.clone())
     }
 
     /// Adds a device called `name` for `person`: a new member if there is none of that name.

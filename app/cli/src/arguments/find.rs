@@ -374,7 +374,7 @@ pub(crate) fn answered_parts(
         return Ok(framework.dimensions().iter().map(|it| it.id.clone()).collect());
     }
     let area = Area::ALL.into_iter().find(|it| area_name(*it).eq_ignore_ascii_case(wanted.trim()));
-    let of_area = area.map(|it| it.nodes(framework)).unwrap_or_default();
+    let of_area = area.map_or_default(|it| it.nodes(framework));
     match find_one(framework, wanted) {
         Ok(node) => Ok(vec![node.id.clone()]),
         Err(_) if !of_area.is_empty() => Ok(Vec::from_iter(of_area)),
@@ -491,7 +491,7 @@ pub(crate) fn action<'a>(
     plan: Option<&'a ActionPlan>,
     wanted: &str,
 ) -> Result<&'a Action, Failure> {
-    let mut all = plan.map(ActionPlan::actions_as_added).unwrap_or_default();
+    let mut all = plan.map_or_default(ActionPlan::actions_as_added);
     all.extend(plan.into_iter().flat_map(ActionPlan::routines));
     if all.is_empty() {
         let remedy = "Add one with `muster action add TITLE`";

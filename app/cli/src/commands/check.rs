@@ -104,8 +104,7 @@ async fn record(
         seen: args.tested.as_ref().or(args.document.as_ref()).cloned().unwrap_or_default(),
         date: args.date.unwrap_or_else(local_time::today),
         evidence: RecordCheck::own(workspace, review, &question.id)
-            .map(|it| it.evidence)
-            .unwrap_or_default(),
+            .map_or_default(|it| it.evidence),
     };
     session.commit(workspace, &check, UserConsent::Missing).await?;
     for file in attached {

@@ -128,7 +128,7 @@ pub(super) async fn run(
             Err(_) if args.key.is_none() => continue,
             value => value?,
         };
-        let name = key.to_possible_value().map(|it| it.get_name().to_owned()).unwrap_or_default();
+        let name = key.to_possible_value().map_or_default(|it| it.get_name().to_owned());
         out.line(if args.key.is_some() && args.value.is_none() {
             value.clone()
         } else {

@@ -82,7 +82,7 @@ impl Entry<'_> {
                         .and_then(|it| workspace.framework_of(it)?.node(question));
                     let whose = member.map_or_else(|| "agreed".to_owned(), |it| it.short());
                     (
-                        node.map(labels::short_name).unwrap_or_default(),
+                        node.map_or_default(labels::short_name),
                         format!("{question}:{whose}:{}", review.short()),
                     )
                 }

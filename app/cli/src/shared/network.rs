@@ -66,7 +66,7 @@ pub(crate) async fn wait_for_relay(session: &CliSession, workspace: WorkspaceId)
     // Any reply proves that the network has started, or has failed to.
     drop(session.node().address(workspace).await);
     let status = |node_state: &Arc<NodeState>| {
-        node_state.workspaces.get(&workspace).map(|it| it.sync.relay_status).unwrap_or_default()
+        node_state.workspaces.get(&workspace).map_or_default(|it| it.sync.relay_status)
     };
     let mut node_state = session.node().watch_state();
     let settled = node_state.wait_for(|it| status(it) != RelayStatus::Connecting);

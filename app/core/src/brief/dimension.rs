@@ -124,7 +124,7 @@ impl DimensionRatings {
         let row = brief.scores.rows.iter().find(|it| it.id == *id);
         (!questions.is_empty()).then(|| Self {
             title: now.framework.short_title(dimension).to_owned(),
-            score: row.map(super::ScoreRow::label).unwrap_or_default(),
+            score: row.map_or_default(super::ScoreRow::label),
             figures: list_figures(now, Some(id)),
             questions,
             weakest: weakest.unwrap_or(0),
@@ -220,12 +220,10 @@ impl<'a> Describer<'a> {
                 .to_owned(),
             basis: self.describe_basis(id),
             change: moved
-                .map(|it| format!("{} → {} ({})", it.before, it.after, it.causes))
-                .unwrap_or_default(),
+                .map_or_default(|it| format!("{} → {} ({})", it.before, it.after, it.causes)),
             next_step: standing
                 .filter(|it| it.has_next_step())
-                .map(|it| findings::next_step(framework, it))
-                .unwrap_or_default(),
+                .map_or_default(|it| findings::next_step(framework, it)),
             barriers: self.list_barriers(standing),
             figures: list_figures(self.now, Some(id)),
         })

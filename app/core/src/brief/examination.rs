@@ -93,7 +93,7 @@ impl BriefCheck {
 /// of today's.
 pub fn listed_checks(workspace: &Workspace, review: &Review) -> BTreeMap<NodeId, Check> {
     if workspace.review_after(review).is_some() {
-        return review.inputs.as_ref().map(|it| it.checks.clone()).unwrap_or_default();
+        return review.inputs.as_ref().map_or_default(|it| it.checks.clone());
     }
     let latest = workspace.latest_checks(workspace.planned_in(review));
     let mut checks: BTreeMap<_, _> =

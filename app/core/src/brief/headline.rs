@@ -20,9 +20,7 @@ use crate::text::{
 /// States the result of `review` in the framework's own way, without a full stop; empty if it has
 /// none here.
 pub fn describe_headline(workspace: &Workspace, review: &Review) -> String {
-    ScoredReview::new(workspace, review)
-        .map(|it| qualified_headline(it).to_string())
-        .unwrap_or_default()
+    ScoredReview::new(workspace, review).map_or_default(|it| qualified_headline(it).to_string())
 }
 
 /// States the result that `inputs` would have; `None` if too little is rated.

@@ -339,13 +339,13 @@ impl ScoreReader<'_> {
             title: self.row_title(node, main),
             texts: values
                 .each_ref()
-                .map(|value| value.as_ref().map(|it| format.with_unit(it)).unwrap_or_default()),
+                .map(|value| value.as_ref().map_or_default(|it| format.with_unit(it))),
             shown: values.each_ref().map(|value| value.as_ref().map(|it| format.rounded(it))),
             values,
             change: change.unwrap_or_default(),
             is_rise_borrowed,
             is_mostly_judged: change::is_mostly_judged(self.source, node),
-            tier: tier.map(|it| it.name.clone()).unwrap_or_default(),
+            tier: tier.map_or_default(|it| it.name.clone()),
             range: main.range.clone(),
         })
     }

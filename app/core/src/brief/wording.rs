@@ -159,7 +159,7 @@ pub(crate) fn describe_findings(
     let before = shown.and_then(|it| workspace.previous_result(it));
     let Some(framework) = workspace.framework_of(list.newest) else { return Vec::new() };
     let rated = list.rated.and_then(|it| ScoredReview::new(workspace, it));
-    let ranked = rated.map(|it| it.review.standings_for_findings(it.framework)).unwrap_or_default();
+    let ranked = rated.map_or_default(|it| it.review.standings_for_findings(it.framework));
     let describe = |finding: &ListedFinding| {
         let question = finding.questions.first().and_then(|it| framework.node(it));
         let standing = question.and_then(|it| find_standing(&ranked, &it.id));
@@ -238,8 +238,7 @@ impl Wording<'_> {
             observed_by,
             rating: self
                 .rating
-                .map(|(rated, standing)| self.describe_rating(rated, standing))
-                .unwrap_or_default(),
+                .map_or_default(|(rated, standing)| self.describe_rating(rated, standing)),
             level: rated_level.or(check.as_ref().map(|it| it.level.clone())).unwrap_or_default(),
             consequence: finding.consequence.clone(),
             fix: fix.chars().take(MAX_TITLE).collect(),

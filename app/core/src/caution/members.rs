@@ -70,7 +70,7 @@ pub(super) fn last_device(workspace: &Workspace, member: MemberId) -> Advice {
 pub(super) fn unverified_device(workspace: &Workspace, device: DeviceId) -> Advice {
     let found =
         marked_devices::devices_to_approve(workspace).into_iter().find(|it| it.id == device);
-    let (about, words) = found.map(|it| (it.description, it.words)).unwrap_or_default();
+    let (about, words) = found.map_or_default(|it| (it.description, it.words));
     let advice = tr!("explain-approve-own");
     Advice::new(about, tr!("caution-unverified-device", words = words, advice = advice))
 }

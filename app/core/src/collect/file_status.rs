@@ -51,7 +51,7 @@ fn describe_holders(
     attached_by: MemberId,
 ) -> String {
     let members = &synced.workspace.members;
-    let devices = state.map(|it| it.online_holders.as_slice()).unwrap_or_default();
+    let devices = state.map_or_default(|it| it.online_holders.as_slice());
     let owner_name = |device: &DeviceId| {
         let owns_device = |it: &&Member| it.devices.iter().any(|card| card.device == *device);
         members.values().find(owns_device).map(|it| it.name.as_str())

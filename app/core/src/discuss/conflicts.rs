@@ -144,7 +144,7 @@ fn conflict_value(
     let (text, details) = match &version.content {
         ConflictContent::Answer(answer) => (
             labels::describe_answer(framework, node, answer.as_ref()),
-            answer.as_ref().map(labels::answer_details).unwrap_or_default(),
+            answer.as_ref().map_or_default(labels::answer_details),
         ),
         ConflictContent::Agreed(None) => (tr!("labels-taken-back").to_owned(), String::new()),
         ConflictContent::Agreed(Some(agreed)) => agreed_value(workspace, framework, node, agreed),

@@ -114,8 +114,7 @@ impl<'a> DisputedQuestion<'a> {
             is_pending: state.is_pending(),
             outcome,
             spread: answers
-                .map(|it| discussion::describe_disagreement(framework, question, it))
-                .unwrap_or_default(),
+                .map_or_default(|it| discussion::describe_disagreement(framework, question, it)),
             choices: review.scored_lanes().filter_map(choice).collect(),
             without_answer: missing.iter().map(|it| it.name.clone()).collect(),
         })

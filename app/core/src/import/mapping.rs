@@ -176,7 +176,7 @@ impl MappingDoubt {
 
 /// Returns the letters of a column that is counted from 0, as a spreadsheet shows them.
 pub fn column_letter(column: usize) -> String {
-    let mut letters = (column / 26).checked_sub(1).map(column_letter).unwrap_or_default();
+    let mut letters = (column / 26).checked_sub(1).map_or_default(column_letter);
     letters.extend(('A'..='Z').nth(column % 26));
     letters
 }

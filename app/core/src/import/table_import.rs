@@ -452,7 +452,7 @@ impl TableImport {
             "" => defaults::review(workspace, assessment.clone(), day).title,
             title => title.to_owned(),
         };
-        let actions = self.plan_changes.as_ref().map(|it| it.entries.clone()).unwrap_or_default();
+        let actions = self.plan_changes.as_ref().map_or_default(|it| it.entries.clone());
         let content = ImportedContent {
             file: self.file_name.clone(),
             actions,

@@ -97,7 +97,7 @@ impl Notification {
             NotificationReason::NewRelay(RelayOperator::Public) => (5, String::new()),
             NotificationReason::NewRelay(RelayOperator::Own(url)) => (5, url.to_string()),
         };
-        let review = self.review.map(|it| it.to_string()).unwrap_or_default();
+        let review = self.review.map_or_default(|it| it.to_string());
         let text = format!("{} {review} {case} {detail}", self.workspace);
         blake3::hash(text.as_bytes()).to_string()
     }

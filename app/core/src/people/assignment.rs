@@ -150,7 +150,7 @@ pub fn own_nodes_after(
     review: &Review,
     shares: &Shares,
 ) -> BTreeSet<NodeId> {
-    let mut nodes = workspace.me.map(|me| nodes_of(framework, review, me)).unwrap_or_default();
+    let mut nodes = workspace.me.map_or_default(|me| nodes_of(framework, review, me));
     for change in shares.own.iter().filter(|it| it.review == review.id) {
         nodes.retain(|it| !change.remove.contains(it));
         nodes.extend(change.add.iter().cloned());
@@ -173,7 +173,7 @@ pub fn count_selected(
     settings: Option<&ReviewSettings>,
     baselines: &BTreeSet<Name>,
 ) -> usize {
-    let left_out = settings.map(ReviewSettings::left_out).unwrap_or_default();
+    let left_out = settings.map_or_default(ReviewSettings::left_out);
     let mut asked = framework.questions();
     asked.retain(|it| framework.is_asked(it, baselines) && !left_out.contains_key(&it.id));
     required_questions(framework, &asked).len()

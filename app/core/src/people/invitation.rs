@@ -66,7 +66,7 @@ impl InvitationCard {
 
     /// Returns headline, origin and workload as a sentence.
     pub fn to_line(&self) -> String {
-        let workload = self.workload.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
+        let workload = self.workload.as_ref().map_or_default(|it| format!(" ({it})"));
         format!("{}: {}{workload}.", self.headline, self.origin)
     }
 }

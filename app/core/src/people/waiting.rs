@@ -144,8 +144,7 @@ pub fn waiting_items(workspace: &Workspace) -> Vec<WaitingItem> {
         }
     }
     for work in workspace.late_work().filter(|_| workspace.may(Permission::DecideWork).is_ok()) {
-        let steps =
-            removals::describe_late_steps(work).map(|it| format!(" {it}")).unwrap_or_default();
+        let steps = removals::describe_late_steps(work).map_or_default(|it| format!(" {it}"));
         let reason = format!("{}{steps}", tr!("people-waiting-work"));
         items.push(WaitingItem::new(
             WaitingSubject::LateWork { member: work.member },

@@ -166,11 +166,7 @@ pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<Da
         let subject =
             if action.routine.is_some() { DatedSubject::Routine } else { DatedSubject::Action };
         items.push(DatedItem {
-            owner: action
-                .owner
-                .as_ref()
-                .map(|it| labels::action_owner(workspace, it))
-                .unwrap_or_default(),
+            owner: action.owner.as_ref().map_or_default(|it| labels::action_owner(workspace, it)),
             remark: describe_contact(action, today),
             revision: action.history.len(),
             changed: action.history.iter().map(|it| it.written.at).max().unwrap_or_default(),
@@ -215,7 +211,7 @@ fn duty_for_answers(workspace: &Workspace, review: &Review) -> Option<Duty> {
 }
 
 fn describe_contact(action: &Action, today: Date) -> String {
-    action.asked.map(|it| tr!("home-asked", day = format_near_day(it, today))).unwrap_or_default()
+    action.asked.map_or_default(|it| tr!("home-asked", day = format_near_day(it, today)))
 }
 
 /// Returns the name of the day of the week.

@@ -92,7 +92,7 @@ impl PlanFinding {
         date: Date,
     ) -> Option<RecordCheck> {
         let question = self.finding.questions.first()?.clone();
-        let method = self.listed.check.as_ref().map(|it| it.method).unwrap_or_default();
+        let method = self.listed.check.as_ref().map_or_default(|it| it.method);
         Some(RecordCheck { review, question, level, method, seen, date, evidence: Vec::new() })
     }
 

@@ -238,7 +238,7 @@ impl BoardSummary {
             headline: standing::state_headline(&source, rated_in.as_deref()),
             status,
             summary: brief.summary.clone(),
-            reliance: brief.reliance.as_ref().map(ToString::to_string).unwrap_or_default(),
+            reliance: brief.reliance.as_ref().map_or_default(ToString::to_string),
             held_back: outlook::describe_held_back(&source),
             outlook: outlook::write_outlook(&source),
             written_in: written_on
@@ -249,8 +249,7 @@ impl BoardSummary {
                 .request
                 .as_ref()
                 .filter(|it| it.is_current(plan.day))
-                .map(|it| it.text.clone())
-                .unwrap_or_default(),
+                .map_or_default(|it| it.text.clone()),
             standing: Standing::new(brief, &previous),
             scores: ScoreTable { previous_title: previous, ..brief.scores.clone().best_first() },
             other_measure: source.other_measure(),

@@ -153,7 +153,7 @@ pub fn review(workspace: &Workspace, assessment: ReviewedAssessment, today: Date
     let last = open.assessment.last_review(workspace);
     let series = open.assessment.series();
     let is_taken = |title: &str| series.is_some_and(|it| workspace.has_review(it, title));
-    let period = match series.map(|it| workspace.review_interval(it)).unwrap_or_default() {
+    let period = match series.map_or_default(|it| workspace.review_interval(it)) {
         ReviewInterval::Quarter => quarter(today),
         ReviewInterval::HalfYear => half_year(today),
         ReviewInterval::Year => today.parts().0.to_string(),

@@ -77,7 +77,7 @@ impl UseCase for Restore {
             details.extend(others.map(|it| tr!("succession-still-owner", name = &it.name)));
         }
         let mut invited =
-            workspace.current_review().map(|it| workspace.invited_people(it)).unwrap_or_default();
+            workspace.current_review().map_or_default(|it| workspace.invited_people(it));
         invited.retain(|name| workspace.requests.values().all(|it| it.name != *name));
         if !invited.is_empty() && folder::shared_folder(&synced.sync).is_none() {
             let names: Vec<&str> = invited.iter().map(String::as_str).collect();

@@ -239,7 +239,7 @@ pub fn scope(workspace: &Workspace, review: &Review) -> String {
     let Some(assessment) = workspace.assessments.get(&review.assessment) else {
         return String::new();
     };
-    let title = Some(&assessment.title).filter(|_| workspace.assessments.len() > 1);
+    let title = (workspace.assessments.len() > 1).then_some(&assessment.title);
     let title = title.filter(|it| **it != assessment.scope);
     let parts = title.into_iter().chain([&assessment.scope]).filter(|it| !it.is_empty());
     parts.map(String::as_str).collect::<Vec<_>>().join(" · ")
@@ -745,7 +745,7 @@ pub fn action_owner(workspace: &Workspace, owner: &ActionAssignee) -> String {
 
 /// Returns the title of a node: reference and text for a question, otherwise its text.
 pub fn node_title(framework: &Framework, node: &NodeId) -> String {
-    let text = framework.node(node).map(|it| question_title(framework, it)).unwrap_or_default();
+    let text = framework.node(node).map_or_default(|it| question_title(framework, it));
     if text.is_empty() { node.to_string() } else { text }
 }
 

@@ -53,7 +53,7 @@ pub(crate) fn caution_follow(workspace: &Workspace, op: EnvelopeId) -> Advice {
     let claim =
         workspace.dispute().and_then(|dispute| dispute.claims.iter().find(|it| it.op == op));
     Advice::new(
-        tr!("removals-follows", what = claim.map(describe_claim).unwrap_or_default()),
+        tr!("removals-follows", what = claim.map_or_default(describe_claim)),
         tr!("removals-follows-means"),
     )
 }

@@ -70,7 +70,7 @@ fn listed(contact: Contact, titles: &[&str]) -> ListedPerson {
     // first.
     let words = titles.iter().filter(|it| it.contains(char::is_alphabetic));
     let title = words.min_by_key(|it| (Area::of_title(it) != area, !is_job_title(it)));
-    let title = title.map(|it| clean_title(it)).unwrap_or_default();
+    let title = title.map_or_default(|it| clean_title(it));
     ListedPerson { contact, title, share: area.map(Share::Area) }
 }
 

@@ -125,8 +125,7 @@ pub(crate) fn level_line(
     choice: &ScaleOption,
 ) -> String {
     let name = level_name(framework, number, choice);
-    let anchor =
-        question.anchors.get(&choice.id).map(|it| framework.localized(it)).unwrap_or_default();
+    let anchor = question.anchors.get(&choice.id).map_or_default(|it| framework.localized(it));
     if anchor.is_empty() { name } else { format!("{name}: {anchor}") }
 }
 
@@ -310,7 +309,7 @@ fn answer_form(
         AskedLevel {
             number: number.to_string(),
             labels: in_all_languages(&choice.label),
-            descriptions: anchor.map(in_all_languages).unwrap_or_default(),
+            descriptions: anchor.map_or_default(in_all_languages),
         }
     };
     AnswerForm::Levels(scale.numbered_levels().map(level).collect())

@@ -123,7 +123,7 @@ struct HtmlConverter {
 
 impl HtmlConverter {
     fn current_style(&self) -> MailStyle {
-        self.open.last().map(|it| it.style).unwrap_or_default()
+        self.open.last().map_or_default(|it| it.style)
     }
 
     fn start_element(&mut self, tag: &StartTag<()>) {

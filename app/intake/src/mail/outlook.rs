@@ -151,8 +151,8 @@ impl MessageFile<'_> {
     /// Returns a property of the storage `folder` as text.
     fn text(&mut self, folder: &str, property: &str) -> Option<String> {
         if let Some(bytes) = self.bytes(&format!("{folder}__substg1.0_{property}{UTF_16_TEXT}")) {
-            let units =
-                bytes.chunks_exact(2).filter_map(|it| it.try_into().ok()).map(u16::from_le_bytes);
+            let (pairs, _odd_byte) = bytes.as_chunks();
+            let units = pairs.iter().copied().map(u16::from_le_bytes);
             return Some(String::from_utf16_lossy(&units.collect::<Vec<u16>>()));
         }
         let bytes = self.bytes(&format!("{folder}__substg1.0_{property}{WINDOWS_TEXT}"))?;
@@ -165,8 +165,8 @@ impl MessageFile<'_> {
         // 16 bytes: its id, then its value.
         let properties = self.bytes(&format!("{folder}__properties_version1.0"))?;
         let header = if folder == "/" { 32 } else { 24 };
-        let mut entries = properties.get(header..)?.chunks_exact(16);
-        let entry = entries.find(|it| it.starts_with(&DELIVERED))?;
+        let (entries, _rest) = properties.get(header..)?.as_chunks::<16>();
+        let entry = entries.iter().find(|it| it.starts_with(&DELIVERED))?;
         // The value counts units of 100 nanoseconds since 1601.
         let units = u64::from_le_bytes(entry.get(8..16)?.try_into().ok()?);
         (units / 10_000).checked_sub(EPOCH_MS)

@@ -45,7 +45,7 @@ impl UnpackedFiles {
                 | OpenedFile::Request
                 | OpenedFile::Bundle
                 | OpenedFile::Replies => {
-                    input_files::list_files(path, MAX_FILES).map(|it| it.files).unwrap_or_default()
+                    input_files::list_files(path, MAX_FILES).map_or_default(|it| it.files)
                 }
             };
             for file in files {

@@ -111,7 +111,7 @@ fn doubt_reason(name: &str, reason: &DoubtReason) -> String {
 /// Explains why a response can’t be imported.
 pub fn obstacle(workspace: &Workspace, preview: &PreviewedResponse) -> Option<String> {
     let member = preview.response.respondent;
-    let name = member.map(|it| labels::member_label(workspace, it).name).unwrap_or_default();
+    let name = member.map_or_default(|it| labels::member_label(workspace, it).name);
     Some(match preview.obstacle? {
         IntakeObstacle::UnknownRespondent => {
             doubt(workspace, &preview.response).unwrap_or_else(|| tr!("ask-who").to_owned())

@@ -126,7 +126,7 @@ pub fn is_reply(path: &Path) -> bool {
         return path.is_file() && !is_json;
     }
     let bytes = input_files::read_file(path, MAX_BYTES);
-    let titles = bytes.map(|it| sheet::read_titles(&it)).unwrap_or_default();
+    let titles = bytes.map_or_default(|it| sheet::read_titles(&it));
     titles.iter().any(|it| contains_code(it))
 }
 
@@ -389,7 +389,7 @@ impl ResponseReader<'_> {
                 .chain(unread.iter().map(|it| describe_attachment(it)))
                 .collect(),
             attachments: unread.into_iter().cloned().map(Arc::new).collect(),
-            text: reason.map(|_| shown_text(&mail.texts)).unwrap_or_default(),
+            text: reason.map_or_default(|_| shown_text(&mail.texts)),
             ..ResponseContext::default()
         };
         let Some(mut response) = response else {
@@ -519,7 +519,7 @@ impl ResponseReader<'_> {
             self.add_problem(origin.source, FileProblemReason::NoFramework);
             return None;
         };
-        let code = found.map(|(_, code)| code.to_owned()).unwrap_or_default();
+        let code = found.map_or_default(|(_, code)| code.to_owned());
         let mut reply = parse_shown_text(&questions.asked, texts, &code);
         let mut response = self.empty_response(origin, request, AnswerRoute::Mail);
         if reply.answers.is_empty()
@@ -731,7 +731,7 @@ impl ResponseReader<'_> {
         }
         let workspace = self.context.workspace;
         let last = workspace.reviews.get(&response.review).zip(response.respondent);
-        let last = last.map(|(review, it)| last_answers(workspace, review, it)).unwrap_or_default();
+        let last = last.map_or_default(|(review, it)| last_answers(workspace, review, it));
         let repeats_last = |answer: &ReceivedAnswer| {
             let AnswerEntry { value, note, .. } = &answer.entry;
             last.get(&answer.question).is_some_and(|it| value.as_ref() == Some(it))
@@ -870,7 +870,7 @@ impl ResponseContext {
 
 /// Returns the version of a text that a mail program shows.
 fn shown_text(texts: &[String]) -> String {
-    let text = texts.first().map(|it| it.replace(mail::reply::EMPHASIS, "")).unwrap_or_default();
+    let text = texts.first().map_or_default(|it| it.replace(mail::reply::EMPHASIS, ""));
     printable_lines(&text, MAX_SHOWN_TEXT)
 }
 

@@ -48,7 +48,7 @@ fn compose_chapter(
     dimension: &DimensionFacts,
 ) -> DocumentSection {
     let row = brief.scores.rows.iter().find(|it| it.id == dimension.id);
-    let score = row.map(|it| describe_score(facts, brief, it)).unwrap_or_default();
+    let score = row.map_or_default(|it| describe_score(facts, brief, it));
     let contains = |question: &NodeId| is_part_of(facts, question, &dimension.id);
     // Where the result is a level for each dimension, one missing practice keeps that level down.
     let has_own_level = row.is_some_and(|it| !it.tier.is_empty());
@@ -60,7 +60,7 @@ fn compose_chapter(
         if !featured.figure.is_empty() {
             let subject = dimension.subjects.iter().find(|it| it.question == featured.question);
             let figure = format!("{}: {}.", featured.title, featured.figure);
-            let published = subject.map(|it| cite_figure(&it.figures)).unwrap_or_default();
+            let published = subject.map_or_default(|it| cite_figure(&it.figures));
             blocks.push(Block::Text(join_filled(&[&figure, &published], " ")));
         }
         if !featured.quotations.is_empty() {

@@ -30,7 +30,7 @@ pub(super) fn compose_cover(facts: &ReportFacts) -> Cover {
             .filter(|it| it.state == SignOffRowState::Signed)
             .map(|it| it.name.as_str())
             .collect();
-        let names = Some(names.join("\n")).filter(|_| names.len() <= MAX_SIGNERS);
+        let names = (names.len() <= MAX_SIGNERS).then(|| names.join("\n"));
         pairs.extend(names.map(|it| pair(tr!("reports-signed-by"), &it)));
     }
     pairs.retain(|(_, value)| !value.is_empty());

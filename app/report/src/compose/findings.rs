@@ -63,10 +63,7 @@ fn list_fixed(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
 fn closed_work(plan: &PlanView) -> Vec<WorkRow<'_>> {
     let describe = |action| {
         let finding = plan.findings.iter().find(|it| it.actions.contains(action));
-        WorkRow {
-            subject: finding.map(name_finding).unwrap_or_default(),
-            ..WorkRow::of_action(action)
-        }
+        WorkRow { subject: finding.map_or_default(name_finding), ..WorkRow::of_action(action) }
     };
     plan.actions().filter(|it| !it.is_open()).map(describe).collect()
 }
@@ -119,11 +116,11 @@ fn describe_check(finding: &BriefFinding) -> Option<String> {
 
 fn describe_action(action: &PlanAction) -> String {
     let when = if action.is_open() {
-        action.due.map(labels::format_day).unwrap_or_default()
+        action.due.map_or_default(labels::format_day)
     } else {
         action.describe_state()
     };
-    let cost = action.cost.as_ref().map(format_money).unwrap_or_default();
+    let cost = action.cost.as_ref().map_or_default(format_money);
     join_filled(&[&action.describe_fix(), &action.owner_name, &when, &cost], " · ")
 }
 

@@ -71,7 +71,7 @@ pub(super) fn compose_roadmap(facts: &ReportFacts) -> Vec<Block> {
 fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 3] {
     let [mut urgent, mut for_tier, mut later] = <[Phase<'_>; 3]>::default();
     let gaps = facts.page.as_ref().map_or(&[][..], |it| &it.gaps.all);
-    let steps = facts.brief.as_ref().map(|it| steps_to_tier(it, gaps)).unwrap_or_default();
+    let steps = facts.brief.as_ref().map_or_default(|it| steps_to_tier(it, gaps));
     let is_step = |question: &NodeId| steps.iter().any(|it| it.question == *question);
     let mut listed = BTreeSet::new();
     for row in &facts.plan.findings {
@@ -206,12 +206,12 @@ fn sum_up(plan: &PlanView) -> String {
 fn routine_table(facts: &ReportFacts) -> Option<Block> {
     let rhythm = |months| DocumentCell::new(labels::capitalize(&labels::rhythm(months)));
     let planned = |routine: &PlanRoutine| {
-        let last = routine.history.last().map(RoutineRun::describe).unwrap_or_default();
+        let last = routine.history.last().map_or_default(RoutineRun::describe);
         let overdue = routine.days_overdue(facts.plan.day).map(|n| tr!("plan-days-overdue", n = n));
         vec![
             DocumentCell::new(&routine.title).with(LineStyle::Muted, last),
             DocumentCell::new(&routine.owner_name),
-            DocumentCell::new(routine.next.map(labels::format_day).unwrap_or_default())
+            DocumentCell::new(routine.next.map_or_default(labels::format_day))
                 .with(LineStyle::Alert, overdue.unwrap_or_default()),
             rhythm(routine.months),
         ]

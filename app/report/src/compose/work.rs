@@ -43,9 +43,7 @@ impl<'a> WorkRow<'a> {
                 labels::capitalize(&action.describe_state())
             }
         };
-        let was = |first: Option<String>| {
-            first.map(|it| tr!("board-was", value = it)).unwrap_or_default()
-        };
+        let was = |first: Option<String>| first.map_or_default(|it| tr!("board-was", value = it));
         let overdue =
             if action.is_overdue() { action.describe_delay(plan.day) } else { String::new() };
         vec![
@@ -54,10 +52,10 @@ impl<'a> WorkRow<'a> {
                 .with(LineStyle::Plain, own_description(plan, action))
                 .with(LineStyle::Muted, join_filled(&[&self.subject, &state], " · ")),
             DocumentCell::new(&action.owner_name),
-            DocumentCell::new(action.due.map(labels::format_day).unwrap_or_default())
+            DocumentCell::new(action.due.map_or_default(labels::format_day))
                 .with(LineStyle::Muted, was(action.first_due.map(labels::format_day)))
                 .with(LineStyle::Alert, overdue),
-            DocumentCell::new(action.cost.as_ref().map(format_money).unwrap_or_default())
+            DocumentCell::new(action.cost.as_ref().map_or_default(format_money))
                 .with(LineStyle::Muted, was(action.first_cost.as_ref().map(format_money))),
         ]
     }

@@ -295,8 +295,7 @@ impl<'a> QuestionReader<'a> {
         let conflicting_values: Vec<Option<StatedAnswer>> = latest
             .or(counted_state)
             .filter(|it| it.is_conflict())
-            .map(|it| it.conflicting_values.iter().map(stated_answer).collect())
-            .unwrap_or_default();
+            .map_or_default(|it| it.conflicting_values.iter().map(stated_answer).collect());
         let has_answer = counted.is_some()
             || matches!(late_answer, Some(LateAnswer::Changed(_)))
             || conflicting_values.iter().any(Option::is_some);

@@ -21,14 +21,12 @@ pub(super) struct TextStyle {
 
 /// Returns the paragraphs of `text`, one for each line.
 pub(super) fn paragraphs(text: &str, style: &TextStyle) -> String {
-    let size = style.size.map(|it| format!(" sz=\"{it}\"")).unwrap_or_default();
+    let size = style.size.map_or_default(|it| format!(" sz=\"{it}\""));
     let bold = if style.is_bold { " b=\"1\"" } else { "" };
     let format = format!("lang=\"{}\"{size}{bold}", style.language);
-    let color = style
-        .color
-        .as_ref()
-        .map(|it| format!("<a:solidFill>{it}</a:solidFill><a:latin typeface=\"+mn-lt\"/>"))
-        .unwrap_or_default();
+    let color = style.color.as_ref().map_or_default(|it| {
+        format!("<a:solidFill>{it}</a:solidFill><a:latin typeface=\"+mn-lt\"/>")
+    });
     let align = match style.align {
         "" => String::new(),
         align => format!(

@@ -168,7 +168,7 @@ impl<'a> AnswerContext<'a> {
     /// Returns the questions assigned to the respondent.
     pub fn mine(&self) -> Vec<&'a Node> {
         let respondent = self.respondent();
-        respondent.map(|it| self.review.questions_of(self.framework, it)).unwrap_or_default()
+        respondent.map_or_default(|it| self.review.questions_of(self.framework, it))
     }
 }
 

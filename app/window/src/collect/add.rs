@@ -207,7 +207,7 @@ fn draw_form(
         form.list.set_route(None);
     }
     let growth = cx.review().and_then(|it| team::describe_growth(workspace, it));
-    dialog::head(ui, tr!("collect-add"), &growth.map(|it| format!("{it}.")).unwrap_or_default());
+    dialog::head(ui, tr!("collect-add"), &growth.map_or_default(|it| format!("{it}.")));
     let missing_name = dialog::scrolled_within(ui, |ui, height| {
         let (_, shares) = form.share_out(cx, workspace, &known);
         let view = ListView { known: &known, choices, shares: &shares, has_routes };

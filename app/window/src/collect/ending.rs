@@ -117,8 +117,8 @@ fn draw_participation(
     if let Some(n) = quorum.filter(|it| *it > done.max(1)) {
         text::body(ui, &tr!("overview-not-enough", n = n));
     }
-    let awaited = cx.workspace().map(|it| it.awaited_members(review)).unwrap_or_default();
-    let invited = cx.workspace().map(|it| it.invited_people(review)).unwrap_or_default();
+    let awaited = cx.workspace().map_or_default(|it| it.awaited_members(review));
+    let invited = cx.workspace().map_or_default(|it| it.invited_people(review));
     let others = missing.iter().filter(|row| {
         row.member.map_or_else(|| !invited.contains(&row.name), |it| !awaited.contains(&it))
     });

@@ -102,9 +102,8 @@ impl CheckForm {
         let level = level.ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))?;
         let date =
             parse_past_day(&day, local_time::local_day(cx.now)).ok_or(tr!("labels-day-wrong"))?;
-        let evidence = RecordCheck::own(shown.workspace, review, &question)
-            .map(|it| it.evidence)
-            .unwrap_or_default();
+        let evidence =
+            RecordCheck::own(shown.workspace, review, &question).map_or_default(|it| it.evidence);
         cx.prepare(&RecordCheck { review, question, level, method, seen, date, evidence })
     }
 }

@@ -157,7 +157,7 @@ fn draw_settled_conflicts(ui: &mut Ui, cx: &PageContext<'_, PageState>) {
         return;
     }
     section(ui, tr!("conflicts-settled"), |ui| {
-        let keys = WindowCommand::Undo.label().keys.map(KeyShortcut::text).unwrap_or_default();
+        let keys = WindowCommand::Undo.label().keys.map_or_default(KeyShortcut::text);
         text::small(ui, &tr!("conflicts-undo", keys = keys));
         for it in &cx.page_state.conflicts.settled {
             text::strong(ui, &it.question);
@@ -177,7 +177,7 @@ impl SettledConflict {
         let others = case.values.iter().enumerate().filter(|(index, _)| *index != kept);
         Self {
             question: case.question.clone(),
-            kept: case.values.get(kept).map(describe).unwrap_or_default(),
+            kept: case.values.get(kept).map_or_default(describe),
             others: others.map(|(_, it)| describe(it)).collect(),
         }
     }

@@ -259,7 +259,7 @@ impl<'a> Rows<'a, '_> {
         let day = action.due.or(suggested);
         let text = CellText {
             subject: &action.title,
-            value: &action.due.map(labels::format_day).unwrap_or_default(),
+            value: &action.due.map_or_default(labels::format_day),
             shown: &day.map_or_else(|| "–".to_owned(), |it| format_near_day(it, self.view.day)),
             ink: match suggested {
                 Some(_) => colors.muted,
@@ -276,7 +276,7 @@ impl<'a> Rows<'a, '_> {
 
     /// Draws the cost, with the first one below.
     pub(super) fn draw_cost(&mut self, ui: &mut Ui, action: &PlanAction) {
-        let value = &action.cost.as_ref().map(format_money).unwrap_or_default();
+        let value = &action.cost.as_ref().map_or_default(format_money);
         let shown = if value.is_empty() { "–" } else { value };
         let text = CellText { subject: &action.title, value, shown, ink: theme::colors(ui).ink };
         self.draw_cell(ui, &Cell::Action(action.id, TypedField::Cost), &text);

@@ -72,7 +72,7 @@ impl Rows<'_, '_> {
         only: Option<&PlanAction>,
     ) {
         let finding = &row.finding;
-        let checked = finding.check.as_ref().map(BriefCheck::byline).unwrap_or_default();
+        let checked = finding.check.as_ref().map_or_default(BriefCheck::byline);
         let basis = join_filled(
             &[&finding.subjects.join("; "), finding.rating.trim_end_matches('.'), &checked],
             " · ",

@@ -109,7 +109,7 @@ impl Rows<'_, '_> {
         let framework = self.shown.framework;
         dialog::head(ui, tr!("plan-retest"), title);
         let question = row.finding.questions.first().and_then(|it| framework.node(it));
-        let levels = question.map(|it| QuestionLevel::all(framework, it)).unwrap_or_default();
+        let levels = question.map_or_default(|it| QuestionLevel::all(framework, it));
         let fields = CheckFields { level: &mut retest.level, seen, day: &mut retest.day };
         dialog::scrolled(ui, |ui| fields.ui(ui, &levels, today));
         let check = retest

@@ -15,7 +15,7 @@ pub struct RelayInput {
 impl RelayInput {
     /// Fills the form with the saved relay.
     pub fn new(saved: Option<&Relay>) -> Self {
-        let url = saved.map(|it| it.url.to_string()).unwrap_or_default();
+        let url = saved.map_or_default(|it| it.url.to_string());
         Self { url, token: String::new() }
     }
 

@@ -441,7 +441,7 @@ impl<'a> ColumnProposer<'a> {
 
     fn find_marks(&self) -> Vec<usize> {
         let rows: Vec<&TableRow> = self.rows.iter().map(|&(row, _)| row).collect();
-        self.rows.first().map(|&(_, scale)| self.table.find_marks(&rows, scale)).unwrap_or_default()
+        self.rows.first().map_or_default(|&(_, scale)| self.table.find_marks(&rows, scale))
     }
 
     /// Returns the column that most likely has the answers, with a figure for its fit.

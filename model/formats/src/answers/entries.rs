@@ -127,7 +127,7 @@ impl<'a> EntryReader<'a> {
         let expected = self.reader.file.expected_answers(&self.reader.questions);
         for entry in &mut entries {
             entry.scale = entry.node().and_then(|it| self.main.of(it));
-            entry.suffix = entry.scale.map(|it| self.main.suffix(it)).unwrap_or_default();
+            entry.suffix = entry.scale.map_or_default(|it| self.main.suffix(it));
             entry.expected = entry.node().and_then(|it| expected.get(&it.id)).cloned();
             let cell = AnswerCell::new(entry.scale, &entry.words, &entry.note);
             entry.words = cell.words;

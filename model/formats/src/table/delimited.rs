@@ -15,7 +15,7 @@ use crate::file::{
 
 /// Possible delimiters. If two occur equally often, the one listed first is used, because it is
 /// rarer in ordinary text.
-const DELIMITERS: [u8; 4] = [b'\t', b';', b',', b'|'];
+const DELIMITERS: [u8; 4] = *b"\t;,|";
 
 /// Decoded text of a file.
 #[derive(Debug, PartialEq, Eq)]

@@ -139,10 +139,10 @@ impl<'a> RungFinder<'a> {
     fn questions_for_rung(&self, ladder: usize, rung: usize, node_index: usize) -> BTreeSet<usize> {
         let ladders = &self.framework.pack().ladders;
         let conditions = ladders.get(ladder).and_then(|it| it.rungs.get(rung));
-        let conditions = conditions.map(|it| it.require.as_slice()).unwrap_or_default();
+        let conditions = conditions.map_or_default(|it| it.require.as_slice());
         let outcomes =
             self.live.evaluation.ladder_at(ladder, node_index).and_then(|it| it.rungs.get(rung));
-        let outcomes = outcomes.map(|it| it.conditions.as_slice()).unwrap_or_default();
+        let outcomes = outcomes.map_or_default(|it| it.conditions.as_slice());
         let failing = conditions.iter().zip(outcomes).filter(|(_, it)| it.holds != Some(true));
         failing.flat_map(|(it, _)| self.questions_for_condition(it, ladder, node_index)).collect()
     }

@@ -160,7 +160,7 @@ impl Evidence {
 
     /// Returns the kind of evidence; may be empty.
     pub fn kind(&self) -> String {
-        self.structured().map(|it| it.kind).unwrap_or_default()
+        self.structured().map_or_default(|it| it.kind)
     }
 
     /// Returns whether it is of this `kind`, ignoring case and treating spaces, hyphens and

@@ -496,7 +496,7 @@ pub(crate) fn apply_operator(measure: &Measure, used: &[CountedNumber]) -> Optio
             let start = measure.start.clone().unwrap_or_else(Exact::zero);
             Some(&start - &numbers().sum::<Exact>())
         }
-        Operator::Stack => Some(stacked_levels(used)).filter(|_| !used.is_empty()),
+        Operator::Stack => (!used.is_empty()).then(|| stacked_levels(used)),
     }
 }
 

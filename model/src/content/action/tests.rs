@@ -64,7 +64,7 @@ fn current_entry_returns_the_value_of_each_field() {
     for entry in entries {
         assert_eq!(action.current_entry(entry.field()), entry);
         let cleared = Action::cleared_entry(entry.field());
-        assert!(cleared.as_ref() != Some(&entry));
+        assert_ne!(cleared.as_ref(), Some(&entry));
         assert_eq!(cleared.is_none(), entry.field() == ActionField::Title);
     }
 }

@@ -371,7 +371,7 @@ impl ControlState {
     /// was announced.
     pub fn lane_keys(&self, review: ReviewId, member: MemberId) -> &[KeyId] {
         let lane = self.reviews.get(&review).and_then(|it| it.lanes.get(&member));
-        lane.map(|it| it.keys.as_slice()).unwrap_or_default()
+        lane.map_or_default(|it| it.keys.as_slice())
     }
 
     /// Returns whether an operation, even a rejected one, introduced `key` as a control key. All

@@ -130,7 +130,7 @@ fn parse_invitation(words: &[&str]) -> ControlOp {
         invite: invite(ticket),
         role: rest.first().map_or(Role::Respondent, |it| role(it)),
         member: after("for").map(member),
-        dimensions: after("to").map(nodes).unwrap_or_default(),
+        dimensions: after("to").map_or_default(nodes),
         expires: Timestamp(after("until").map_or(u64::MAX, |it| it.parse::<u64>().unwrap() * DAY)),
         name: after("named").unwrap_or_default().to_owned(),
     }
@@ -263,7 +263,7 @@ fn parse_operation(author: &str, verb: &str, words: &[&str]) -> ControlOp {
             review: review(),
             member: member(words[1]),
             add: nodes(words[2]),
-            remove: words.get(3).map(|it| nodes(it)).unwrap_or_default(),
+            remove: words.get(3).map_or_default(|it| nodes(it)),
         },
         "keys" => parse_lane_key(words),
         "submits" | "adds" => parse_submission(verb, words),
@@ -416,7 +416,7 @@ pub(crate) fn control_text(control: &ControlState) -> String {
         for who in review.participants() {
             let nodes = review.assignments.get(&who).into_iter().flatten();
             let nodes: Vec<&str> = nodes.map(NodeId::as_str).collect();
-            let lane = review.lanes.get(&who).map(|it| lane_text(it)).unwrap_or_default();
+            let lane = review.lanes.get(&who).map_or_default(|it| lane_text(it));
             writeln!(out, "  {}: {}{lane}", control.name_of(who), nodes.join(" ")).unwrap();
         }
         if !review.asked_to_sign.is_empty() {

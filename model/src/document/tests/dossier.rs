@@ -235,6 +235,6 @@ fn a_signed_copy_of_any_size_is_read_as_of_its_own_heads() {
         versions.push((dossier.heads(), copy));
     }
     for (heads, copy) in versions {
-        assert!(Dossier(&dossier).signed_copy(review, &heads) == Some(copy));
+        assert_eq!(Dossier(&dossier).signed_copy(review, &heads), Some(copy));
     }
 }

@@ -38,7 +38,7 @@ fn check_matches(before: &Framework, after: &Framework, expect: &Expect) {
     let mut out = String::new();
     for pair in match_questions(before, after) {
         let names = |it: &[Name]| it.iter().map(Name::as_str).collect::<Vec<_>>().join("+");
-        let by = pair.by.map(|it| format!("{it:?}")).unwrap_or_default();
+        let by = pair.by.map_or_default(|it| format!("{it:?}"));
         writeln!(out, "{:?}: {} → {}  {by}", pair.change, names(&pair.before), names(&pair.after))
             .unwrap();
     }

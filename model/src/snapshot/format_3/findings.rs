@@ -315,7 +315,7 @@ impl Review {
         if !self.earlier.is_format_3 {
             status = content.status;
         }
-        let state = status.map(FindingState::from).unwrap_or_default();
+        let state = status.map_or_default(FindingState::from);
         let severity = content.severity.or(suggested).unwrap_or(Severity::Medium);
         ReviewFinding {
             id,

@@ -288,7 +288,7 @@ impl DocumentStore {
 
     /// Returns whether the dossier has all edits that the finish of `folded` pins, if there is one.
     pub(super) fn has_signed_dossier(&self, folded: &FoldedReview) -> bool {
-        let heads = folded.finish().map(|it| it.state.dossier.as_slice()).unwrap_or_default();
+        let heads = folded.finish().map_or_default(|it| it.state.dossier.as_slice());
         self.dossier(folded.assessment).map_or(heads.is_empty(), |it| it.0.has_edits(heads))
     }
 
@@ -307,7 +307,7 @@ impl DocumentStore {
     pub(super) fn heads(&self, stream: StreamId) -> Vec<EditId> {
         match self.stored.get(&stream) {
             Some(stored) => stored.summary.heads.clone(),
-            None => self.document(stream).map(SharedDocument::heads).unwrap_or_default(),
+            None => self.document(stream).map_or_default(SharedDocument::heads),
         }
     }
 

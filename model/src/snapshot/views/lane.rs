@@ -126,7 +126,7 @@ impl CachedLane {
             counted_edits(source, folded, member, cache_key.access);
         let answers = match previous.filter(|it| it.cache_key.has_same_answers(&cache_key)) {
             Some(previous) => Arc::clone(&previous.view.answers),
-            None => lane().map(|it| Arc::new(cache_key.free_text.answers(it))).unwrap_or_default(),
+            None => lane().map_or_default(|it| Arc::new(cache_key.free_text.answers(it))),
         };
         // Usually nothing was written after the edits that count.
         let earlier = (heads != lane_heads)

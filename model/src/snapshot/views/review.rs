@@ -159,7 +159,7 @@ impl ReviewSource<'_> {
         }
         // Targets are inherited, so the review's other settings needn't be read again.
         let dossier = self.documents.dossier(folded.assessment);
-        let page = dossier.map(|it| it.settings(None, None)).unwrap_or_default();
+        let page = dossier.map_or_default(|it| it.settings(None, None));
         let scopes = settings::setting_scopes(self.control, folded.assessment, Some(folded.id));
         let latest = settings::effective_settings(self.control, &page, &scopes, Some(folded.id));
         let at_closing = counted.targets();
@@ -625,7 +625,7 @@ fn build_dossier(
     }
     let history = |member: MemberId, question: &NodeId| {
         let lane = source.documents.lane(folded.id, member);
-        let levels = lane.map(|it| it.history(question, None)).unwrap_or_default();
+        let levels = lane.map_or_default(|it| it.history(question, None));
         source.free_text.of_lane(folded.id, member).history(question, levels)
     };
     page.restored_answers = agreement_basis::restored_answers(&page, lanes, history);

@@ -235,11 +235,7 @@ impl FrozenHistory {
         views.unread.ids = views.control().reviews.keys().copied().filter(|it| *it != id).collect();
         let workspace = views.snapshot(&|_, member| readable.contains(&member));
         LoadedReview {
-            content: workspace
-                .reviews
-                .get(&id)
-                .map(|it| ReviewContent::clone(it))
-                .unwrap_or_default(),
+            content: workspace.reviews.get(&id).map_or_default(|it| ReviewContent::clone(it)),
             sign_off: workspace.sign_off(id).cloned().unwrap_or_default(),
         }
     }

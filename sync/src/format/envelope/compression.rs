@@ -45,7 +45,7 @@ mod tests {
         for content in [Vec::new(), vec![7; MAX_PAYLOAD], random] {
             let payload = compress(&content);
             assert!(payload.len() <= MAX_PAYLOAD);
-            assert!(decompress(&payload) == Some(content));
+            assert_eq!(decompress(&payload), Some(content));
         }
     }
 

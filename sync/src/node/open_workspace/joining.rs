@@ -237,7 +237,7 @@ impl OpenWorkspace {
         let bytes = reply.unwrap_or_else(|| {
             // The answers follow the admission then.
             stamp = stamp.without_reply();
-            self.replica.pack_request().map(|it| it.encode()).unwrap_or_default()
+            self.replica.pack_request().map_or_default(|it| it.encode())
         });
         let net = Arc::clone(&network.net);
         let asking = network.tasks.spawn(async move {

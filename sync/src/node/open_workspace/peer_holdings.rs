@@ -237,9 +237,9 @@ impl OpenWorkspace {
                     || receipt.is_some_and(confirms_everything)),
             has_more: receipt
                 .is_some_and(|it| it.holdings.envelope_count() > to_usize(index.count())),
-            fingerprints: receipt.map(|it| it.fingerprints.clone()).unwrap_or_default(),
+            fingerprints: receipt.map_or_default(|it| it.fingerprints.clone()),
             lacks: lacks.map_or(0, |it| it.saturating_add(unsent)),
-            unsent: receipt.map(|it| it.unsent.clone()).unwrap_or_default(),
+            unsent: receipt.map_or_default(|it| it.unsent.clone()),
             has_current_key: self.has_current_key(device),
             transport: link.map(|it| it.path.transport()),
             other_format: self.other_format_of(device, endpoint),

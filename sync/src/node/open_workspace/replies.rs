@@ -141,8 +141,7 @@ impl OpenWorkspace {
     /// Packs the request file of a provisional workspace, with the answers if they are submitted.
     pub(in crate::node) fn pack_reply(&mut self) -> Result<ExportedFile, CommandError> {
         let (review, submission) = self.replica.provisional_submission().unzip();
-        let (files, left_out) =
-            review.map(|it| self.pack_own_files(it, MAX_ATTACHED)).unwrap_or_default();
+        let (files, left_out) = review.map_or_default(|it| self.pack_own_files(it, MAX_ATTACHED));
         Ok(ExportedFile {
             bytes: self.replica.pack_reply(&files, clock::now())?,
             envelopes: submission.map_or(0, |_| super::to_usize(self.replica.own_envelopes())),

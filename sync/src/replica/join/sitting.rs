@@ -291,7 +291,7 @@ impl Replica {
         };
         let heading = TicketHeading {
             workspace: control.name.clone(),
-            inviter: control.members.get(&invite.by).map(|it| it.name.clone()).unwrap_or_default(),
+            inviter: control.members.get(&invite.by).map_or_default(|it| it.name.clone()),
             invitee: invite.name.clone(),
             is_known: invite.member.is_some(),
             needs_words: invite.needs_words(),

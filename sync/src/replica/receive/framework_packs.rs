@@ -71,7 +71,7 @@ impl PackParts {
             }
             Ok(_) => Err(PackFlaw::WrongHash),
             Err(problems) => {
-                let first = problems.first().map(ToString::to_string).unwrap_or_default();
+                let first = problems.first().map_or_default(ToString::to_string);
                 Err(PackFlaw::Bad { problems: problems.len(), first })
             }
         }

@@ -22,7 +22,7 @@ fn set(owner: &mut Replica, direct: &DirectSync, at: Timestamp) {
 }
 
 fn old_relays(replica: &Replica, now: Timestamp) -> Vec<DirectSync> {
-    replica.relay_move().map(|it| it.old_relays(now).to_vec()).unwrap_or_default()
+    replica.relay_move().map_or_default(|it| it.old_relays(now).to_vec())
 }
 
 /// Returns Ana and Ben, who use the public relays.

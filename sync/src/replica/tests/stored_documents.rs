@@ -232,7 +232,7 @@ fn a_damaged_foreign_or_outdated_document_is_rebuilt_from_the_log() {
         for expected_reads in [1, 0] {
             let reads;
             (ana, reads) = reopen_in(folder.path(), ana, usize::MAX);
-            assert!(ana.snapshot() == shown);
+            assert_eq!(ana.snapshot(), shown);
             assert_eq!(reads(), expected_reads);
         }
     }

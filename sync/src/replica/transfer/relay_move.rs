@@ -72,7 +72,7 @@ fn begin_move(
     earlier_invites: BTreeSet<InviteId>,
 ) -> RelayMove {
     let RelayChange { old, new, at } = change;
-    let mut from = earlier.map(|it| it.old_relays(at).to_vec()).unwrap_or_default();
+    let mut from = earlier.map_or_default(|it| it.old_relays(at).to_vec());
     from.retain(|it| it.operator() != new.operator());
     from.push(old);
     RelayMove { at, from, earlier_invites }

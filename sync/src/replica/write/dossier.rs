@@ -109,8 +109,7 @@ impl Replica {
         let framework = self.assessment_framework(assessment)?;
         // An entry must belong to an existing action, or to a new one that gets its title in this
         // edit.
-        let mut titled_actions: BTreeSet<ActionId> =
-            dossier.map(Dossier::actions).unwrap_or_default();
+        let mut titled_actions: BTreeSet<ActionId> = dossier.map_or_default(Dossier::actions);
         titled_actions.extend(
             entries.iter().filter(|(_, entry)| entry.is_title()).map(|&(action, _)| action),
         );

@@ -580,7 +580,7 @@ fn erased_content_is_in_no_byte_of_the_file() {
                 .record()
                 .get(distinct_from..envelope.record().len() - 64)
                 .unwrap_or_default();
-            content.chunks_exact(24).any(|it| byte_windows.contains(it))
+            content.as_chunks::<24>().0.iter().any(|it| byte_windows.contains(it.as_slice()))
         };
         erased.iter().filter(is_remaining).count()
     };

@@ -120,12 +120,13 @@ fn swapping_the_names_of_respondents_changes_no_deliverable() {
         renamed
     };
     let swapped = renamed(SECOND, FOUNDER);
-    assert!(deliverables(&swapped, id) == deliverables(&workspace, id));
+    assert_eq!(deliverables(&swapped, id), deliverables(&workspace, id));
     // Only the list of participants has their names.
     let others = deliverables(&renamed("Alpha Weaver", "Beta Mason"), id);
     for (other, text) in others.iter().zip(deliverables(&workspace, id)) {
-        assert!(
-            *other == text.replacen(SECOND, "Alpha Weaver", 1).replacen(FOUNDER, "Beta Mason", 1)
+        assert_eq!(
+            *other,
+            text.replacen(SECOND, "Alpha Weaver", 1).replacen(FOUNDER, "Beta Mason", 1)
         );
     }
     let record = |it| report_text(it, id, &ReportOptions::record(), ReportFormat::Csv);

@@ -97,7 +97,7 @@ impl Cloud {
     }
 
     pub(super) fn read(&mut self, device: &str, path: &str) -> Vec<u8> {
-        self.copy(device).files.get(path).map(|it| it.bytes.to_vec()).unwrap_or_default()
+        self.copy(device).files.get(path).map_or_default(|it| it.bytes.to_vec())
     }
 
     pub(super) fn write(&mut self, device: &str, path: &str, bytes: &[u8]) -> FileStamp {

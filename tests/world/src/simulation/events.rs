@@ -1,8 +1,6 @@
 //! Execution of the events of a simulation. `who`, `host`, `from` and `to` are numbers of devices.
 //! Ana owns the workspace.
 
-#![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
-
 use std::sync::Arc;
 
 use muster_base::ids::{EnvelopeId, NodeId};

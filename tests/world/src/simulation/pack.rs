@@ -38,7 +38,6 @@ pub fn small_framework() -> Arc<Framework> {
     Arc::clone(SMALL.get_or_init(parse_small_framework))
 }
 
-#[expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 fn parse_small_framework() -> Arc<Framework> {
     let mut pack = HEAD.to_owned();
     for dimension in 0..3 {

@@ -1,7 +1,5 @@
 //! Devices that begin with a copy of another one's records.
 
-#![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
-
 use std::sync::Arc;
 
 use muster_base::ids::{MemberId, WorkspaceId};

@@ -110,7 +110,6 @@ impl InMemoryConnection<'_> {
         }
     }
 
-    #[expect(clippy::panic, reason = "a failed session is a failed test")]
     fn perform_action(&mut self, side: usize, action: SessionAction) -> Option<SessionInput> {
         let replica = self.replicas.get_mut(side)?;
         match action {

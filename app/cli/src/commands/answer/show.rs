@@ -91,7 +91,7 @@ pub(super) fn print_saved(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let view = after.asked(question).answer_of(respondent(after)?);
-    let guest = after.guest.as_ref().map(|it| format!("{}, ", it.name)).unwrap_or_default();
+    let guest = after.guest.as_ref().map_or_default(|it| format!("{}, ", it.name));
     let text = view.values.first().map_or("no answer yet", |it| it.text.trim_end_matches('.'));
     out.line(format!(
         "{guest}{}: {text}. {}",

@@ -47,7 +47,7 @@ pub(super) async fn run(
     });
     let suggested = question
         .and_then(|it| brief::finding_about(context.workspace(), &context.review, it, id.clone()));
-    let mut all = suggested.map(|it| it.entries).unwrap_or_default();
+    let mut all = suggested.map_or_default(|it| it.entries);
     all.extend(entries);
     let intent = ChangeFinding { review: context.review.id, id, entries: all };
     session.commit(context.workspace(), &intent, UserConsent::Missing).await?;

@@ -38,7 +38,7 @@ pub(super) fn run(session: &CliSession, out: &mut CliOutput) -> Result<(), Failu
             }
             Some(id) => format!("locked: {}. Open it with `--unlock -`", id.short()),
             None => {
-                let id = unopened.id().map(|it| it.short()).unwrap_or_default();
+                let id = unopened.id().map_or_default(|it| it.short());
                 format!(
                     "damaged: {}: {}\nBefore you join again or restore a backup: `muster org delete {id}`",
                     unopened.path.display(),

@@ -123,7 +123,7 @@ fn print_findings(page: &BoardSummary, lines: usize, out: &mut CliOutput) -> Res
     let dates_width = page.open_findings().map(|it| dates(it).chars().count()).max().unwrap_or(0);
     let row = |it: &OpenItem| {
         vec![
-            format!("  {}", it.severity.map(labels::severity).unwrap_or_default()),
+            format!("  {}", it.severity.map_or_default(labels::severity)),
             shorten(&it.title, 66 - dates_width),
             dates(it),
         ]
@@ -160,7 +160,7 @@ pub(super) fn print_question(
     let meaning = if rating.rating.is_empty() { "" } else { &rating.meaning };
     let mut facts = vec![
         (tr!("why-rating"), join_filled(&[&rating.level, meaning], ". ")),
-        (tr!("why-answers"), rating.spread.as_ref().map(|it| it.text.clone()).unwrap_or_default()),
+        (tr!("why-answers"), rating.spread.as_ref().map_or_default(|it| it.text.clone())),
         (tr!("brief-field-based-on"), rating.basis.clone()),
         (tr!("brief-since"), rating.change.clone()),
     ];

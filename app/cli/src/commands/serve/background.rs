@@ -112,7 +112,7 @@ impl Service<'_> {
                 self.serve(session, start).await
             };
             let Err(failure) = take_turns(globals, &mut end, &mut out, work).await else { return };
-            let err = failure.advice().map(|it| it.headline).unwrap_or_default();
+            let err = failure.advice().map_or_default(|it| it.headline);
             tracing::warn!(err, "background sync is tried again");
             tokio::select! { () = wait_and_double(&mut self.pause) => {}, () = &mut end => return }
         }

@@ -31,7 +31,7 @@ fn write_manual(mut muster: Command, shortcuts: &[(String, &str)]) -> String {
     let version = env!("CARGO_PKG_VERSION");
     let mut out = Roff::default();
     out.raw(&format!(".TH MUSTER 1 \"\" \"Muster {version}\" \"Muster\"\n.SH NAME\n"));
-    let about = muster.get_about().map(ToString::to_string).unwrap_or_default();
+    let about = muster.get_about().map_or_default(ToString::to_string);
     out.prose(&format!("muster - {}", about.trim_end_matches('.').to_lowercase()));
     out.heading("SYNOPSIS");
     out.prose("muster [OPTIONS] [COMMAND]");
@@ -132,7 +132,7 @@ impl Roff {
     }
 
     fn argument(&mut self, arg: &Arg) {
-        let description = arg.get_help().map(ToString::to_string).unwrap_or_default();
+        let description = arg.get_help().map_or_default(ToString::to_string);
         self.item(&argument_term(arg), &description);
     }
 
@@ -146,7 +146,7 @@ impl Roff {
         let title = [vec![name.clone()], terms].concat().join(" ");
         self.raw(&format!(".SS \"{}\"\n", escape_roff(&title)));
         let about = command.get_long_about().or(command.get_about());
-        self.prose(&about.map(ToString::to_string).unwrap_or_default());
+        self.prose(&about.map_or_default(ToString::to_string));
         for it in arguments {
             self.argument(it);
         }

@@ -411,7 +411,7 @@ fn import_notes(change: &AnswerChange, entry: &AnswerEntry) -> Vec<String> {
             notes.push(format!("{question}: {sentence} {remedy}"));
         }
     }
-    let old_evidence = before.as_ref().map(|it| it.evidence.as_slice()).unwrap_or_default();
+    let old_evidence = before.as_ref().map_or_default(|it| it.evidence.as_slice());
     let removed =
         old_evidence.iter().filter(|it| it.file_ref().is_some() && !after.evidence.contains(it));
     notes.extend(removed.map(|it| format!("{question}: {it} was removed from your answer")));

@@ -219,7 +219,7 @@ pub(crate) fn show(
     mapping::print(&view, out)?;
     for doubt in view.doubts.iter().filter(|it| !it.offers.is_empty()) {
         let offers: Vec<String> = doubt.offers.iter().map(|it| format!("“{}”", it.label)).collect();
-        let name = doubt.cell.map(|it| cell_name(it) + "=").unwrap_or_default();
+        let name = doubt.cell.map_or_default(|it| cell_name(it) + "=");
         out.line(format!("? {}", doubt.text))?;
         out.line(format!("  --map {name}{}", offers.join(" | ")))?;
     }

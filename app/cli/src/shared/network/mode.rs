@@ -52,7 +52,7 @@ pub(crate) fn print_new_questions(
 ) -> Result<(), Failure> {
     let before = session.initial_state();
     for (id, synced) in &session.node_state().workspaces {
-        let asked = before.workspaces.get(id).map(|it| it.sync_questions()).unwrap_or_default();
+        let asked = before.workspaces.get(id).map_or_default(|it| it.sync_questions());
         let repeated = synced.move_question();
         let is_due = |it: &&SyncQuestion| !asked.contains(it) || repeated.as_ref() == Some(it);
         for question in synced.sync_questions().iter().filter(is_due) {

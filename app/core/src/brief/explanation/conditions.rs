@@ -50,7 +50,7 @@ impl ChecklistItem {
         Self {
             text: title.to_owned(),
             is_met: rung.holds,
-            figure: counts.map(|(n, of)| tr!("results-of", n = n, of = of)).unwrap_or_default(),
+            figure: counts.map_or_default(|(n, of)| tr!("results-of", n = n, of = of)),
         }
     }
 }

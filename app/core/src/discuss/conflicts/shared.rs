@@ -106,11 +106,9 @@ impl Words<'_> {
                 tr!("why-paragraph-on", title = labels::node_title(self.framework, dimension))
             }
             FollowUpKey::Request(_) => tr!("brief-request").to_owned(),
-            FollowUpKey::Completion(id, _) | FollowUpKey::Estimate(id) => self
-                .workspace
-                .action(self.assessment.id, *id)
-                .map(|it| it.title.clone())
-                .unwrap_or_default(),
+            FollowUpKey::Completion(id, _) | FollowUpKey::Estimate(id) => {
+                self.workspace.action(self.assessment.id, *id).map_or_default(|it| it.title.clone())
+            }
             FollowUpKey::Interval => tr!("plan-interval").to_owned(),
         }
     }

@@ -75,7 +75,7 @@ impl TargetPlan<'_> {
                 }
             };
             let title = row.entries.iter().find(|it| it.field() == ActionField::Title);
-            let title = title.map(|it| self.describe(it)).unwrap_or_default();
+            let title = title.map_or_default(|it| self.describe(it));
             let completed =
                 self.with_finding(with_unread_words(row, action), action, findings.as_ref());
             let mut entries = changed_entries(&completed, action);

@@ -346,8 +346,7 @@ impl TableImport {
     pub(super) fn question_name(&self, id: &NodeId) -> String {
         self.framework
             .node(id)
-            .map(|it| one_line(&labels::question_subject(&self.framework, it), 60))
-            .unwrap_or_default()
+            .map_or_default(|it| one_line(&labels::question_subject(&self.framework, it), 60))
     }
 
     pub(super) fn mapped_rows(&self) -> Vec<MappedRow> {

@@ -207,7 +207,7 @@ impl TableImport {
 
     /// Names the rows in which something is left out for one reason.
     pub(super) fn describe_skipped(&self, reason: SkipReason) -> String {
-        let rows = self.reading.skipped.get(&reason).map(Vec::as_slice).unwrap_or_default();
+        let rows = self.reading.skipped.get(&reason).map_or_default(Vec::as_slice);
         tr!(
             "tables-left-out",
             reason = reason_name(reason),

@@ -60,7 +60,7 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
         &name_uncompared(source),
         &doubt.unwrap_or_default(),
         reservation.unwrap_or_default(),
-        &withdrawn.as_deref().map(with_full_stop).unwrap_or_default(),
+        &withdrawn.as_deref().map_or_default(with_full_stop),
     ];
     join_filled(&sentences, " ")
 }

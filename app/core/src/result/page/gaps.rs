@@ -75,7 +75,7 @@ impl FurtherGaps {
 
     /// Returns the whole line; empty if there are no gaps.
     pub fn describe(&self) -> String {
-        self.to_line(MAX_NAMED).map(|it| it.join(" ")).unwrap_or_default()
+        self.to_line(MAX_NAMED).map_or_default(|it| it.join(" "))
     }
 }
 

@@ -121,7 +121,7 @@ impl OpenItem {
             },
             owner: lead.owner_name.clone(),
             due: if lead.is_open() {
-                lead.due.map(|it| format_near_day(it, today)).unwrap_or_default()
+                lead.due.map_or_default(|it| format_near_day(it, today))
             } else {
                 tr!("plan-reported-done").to_owned()
             },

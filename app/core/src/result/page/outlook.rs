@@ -22,7 +22,7 @@ use crate::{
 pub(super) fn write_outlook(source: &PageSource<'_>) -> String {
     let brief = source.brief;
     let forgotten = name_forgotten_gaps(source).unwrap_or_default();
-    let doubt = doubt_about_rise(source).map(ToString::to_string).unwrap_or_default();
+    let doubt = doubt_about_rise(source).map_or_default(ToString::to_string);
     let remarks =
         join_filled(&[&doubt, &brief.new_rule, &brief.unrated_beside_top, &forgotten], " ");
     let Some(framework) = source.framework.filter(|_| brief.has_result()) else { return remarks };

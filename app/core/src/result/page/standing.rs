@@ -59,11 +59,7 @@ impl Standing {
         });
         let tiers: Vec<_> = tiers.collect();
         Self {
-            tier: tiers
-                .iter()
-                .find(|it| it.is_reached)
-                .map(|it| it.name.clone())
-                .unwrap_or_default(),
+            tier: tiers.iter().find(|it| it.is_reached).map_or_default(|it| it.name.clone()),
             score: overall.text.clone(),
             change: match score_change(brief) {
                 None => String::new(),

@@ -56,7 +56,7 @@ pub(super) fn plan_slide(plan: &PlanView) -> Option<Slide> {
         topic: tr!("slides-plan"),
         title,
         content: SlideContent::Plan(PlanSlide {
-            periods: last.map(|_| axis.labels()).unwrap_or_default(),
+            periods: last.map_or_default(|_| axis.labels()),
             rows,
             total: plan.total().describe_now(),
             remark: remark.unwrap_or_default(),

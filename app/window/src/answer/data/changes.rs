@@ -118,7 +118,7 @@ impl ChangeRow {
             sentence: anchor
                 .map(|it| framework.localized(it).to_owned())
                 .or_else(|| shown.map(|it| labels::capitalize(&in_words(it)))),
-            note: shown.map(|it| it.note.clone()).unwrap_or_default(),
+            note: shown.map_or_default(|it| it.note.clone()),
             was: last
                 .as_ref()
                 .filter(|_| !is_unchanged)

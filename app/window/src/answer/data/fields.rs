@@ -83,7 +83,7 @@ impl FieldProblem {
 impl AnswerFields {
     /// Fills the fields from the saved answer.
     pub fn new(answer: Option<&Answer>) -> Self {
-        let saved = answer.map(Self::from_answer).unwrap_or_default();
+        let saved = answer.map_or_default(Self::from_answer);
         Self { based_on: Some(Box::new(saved.clone())), ..saved }
     }
 

@@ -287,7 +287,7 @@ impl AskDialog {
                 self.toggle_form(cx);
             }
         }
-        let files = self.written.value().map(|it| it.facts.files.as_slice()).unwrap_or_default();
+        let files = self.written.value().map_or_default(|it| it.facts.files.as_slice());
         // Not translated: a file extension.
         if let Some(entry) =
             files.iter().find(|file| file.path.extension().is_some_and(|it| it == "ics"))

@@ -36,8 +36,8 @@ pub(super) struct FormFields {
 impl FormFields {
     pub(super) fn new(book: &RequestBook, review: ReviewId) -> Self {
         let form = book.form(review);
-        let tool = form.or(book.forms.last()).map(|it| it.tool).unwrap_or_default();
-        Self { tool, link: form.map(|it| it.link.clone()).unwrap_or_default(), ..Self::default() }
+        let tool = form.or(book.forms.last()).map_or_default(|it| it.tool);
+        Self { tool, link: form.map_or_default(|it| it.link.clone()), ..Self::default() }
     }
 }
 
@@ -122,7 +122,7 @@ impl AskDialog {
         if let Some(outcome) = fields.saving.take_value() {
             cx.show_done(outcome.headline);
             self.book = outcome.facts.book;
-            fields.link = self.book.forms.last().map(|it| it.link.clone()).unwrap_or_default();
+            fields.link = self.book.forms.last().map_or_default(|it| it.link.clone());
             cx.page_state.page.show_requests(Arc::clone(&self.book));
             self.start_over();
         }

@@ -74,7 +74,7 @@ impl AgreementForm {
         let value = self.value();
         // Dissent that was ticked for another level is no longer shown, so it isn't recorded
         // either.
-        let shown = self.choice.as_ref().map(|it| card.dissenters(it)).unwrap_or_default();
+        let shown = self.choice.as_ref().map_or_default(|it| card.dissenters(it));
         let dissent: Vec<_> = shown
             .iter()
             .filter_map(|it| Some((it.id, self.dissent.get(&it.id)?.clone())))

@@ -371,7 +371,7 @@ impl GridCard {
             answers.iter().filter_map(|it| Some((it.who.clone(), it.level?))).collect();
         let disagreement = review.disagreements.iter().find(|it| it.question == *question);
         let mut findings =
-            disagreement.map(|it| describe_disagreement(framework, node, it)).unwrap_or_default();
+            disagreement.map_or_default(|it| describe_disagreement(framework, node, it));
         let missing = participation::without_answer(workspace, review, question).into_iter();
         let missing: Vec<&str> = missing.map(|it| it.name.as_str()).collect();
         if names == NameDisplay::Shown && !missing.is_empty() {

@@ -181,9 +181,7 @@ impl AnswerRow<'_> {
             Some(AnswerValue::Text(text) | AnswerValue::Number(text)) => {
                 (text.clone(), String::new())
             }
-            other => {
-                (String::new(), other.as_ref().map(|it| self.describe(it).1).unwrap_or_default())
-            }
+            other => (String::new(), other.as_ref().map_or_default(|it| self.describe(it).1)),
         };
         let name = self.framework.short_title(self.question);
         if layout::keyed(ui, name, |ui| field::bare(ui, name, &hint, FIELD, &mut typed))

@@ -77,7 +77,7 @@ impl TargetsPage {
         let settings = &review.settings;
         let fact = |id: Name| {
             let number = settings.facts.get(&id).and_then(|it| it.now.value.as_ref());
-            let number = number.map(ToString::to_string).unwrap_or_default();
+            let number = number.map_or_default(ToString::to_string);
             let title = labels::capitalize(&id.as_str().replace(['_', '-'], " "));
             CountedFact { id, title, number }
         };
@@ -97,7 +97,7 @@ impl TargetsPage {
 
 /// Returns the chart of the result without last time's scores, and with a row for each dimension.
 fn target_chart(framework: &Framework, brief: Option<&Brief>) -> ScoreChart {
-    let scores = brief.map(|it| it.scores.clone()).unwrap_or_default();
+    let scores = brief.map_or_default(|it| it.scores.clone());
     let chart = scores.chart();
     let row = |node: &Node| {
         let title = framework.short_title(node).to_owned();
@@ -184,7 +184,7 @@ pub fn question_targets(
     framework: &Framework,
     dimension: &Node,
 ) -> Vec<TargetRow> {
-    let inherited_targets = review.inputs.as_ref().map(|it| it.targets.clone()).unwrap_or_default();
+    let inherited_targets = review.inputs.as_ref().map_or_default(|it| it.targets.clone());
     let asked = review.settings.asked_among(framework, dimension.questions()).into_iter();
     asked
         .filter(|it| it.scale.is_some())

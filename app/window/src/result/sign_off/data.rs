@@ -75,7 +75,7 @@ impl SignOffPanel {
         let mut not_asked: Vec<_> = workspace.members.values().filter(can_be_asked).collect();
         not_asked.sort_by_key(|it| (it.seniority, it.id));
         let tier = brief::settled_tier(workspace, review).unwrap_or(tr!("results-no-tier"));
-        let coverage = review.result.as_ref().map(|it| it.coverage).unwrap_or_default();
+        let coverage = review.result.as_ref().map_or_default(|it| it.coverage);
         let basis = if review.rates_groups() {
             tr!("brief-from-groups").to_owned()
         } else {

@@ -209,7 +209,7 @@ pub(super) fn draw_import_result(
     summary: BundleSummary,
 ) -> BundleStage {
     let synced = cx.node_state.workspaces.get(&workspace);
-    let name = synced.map(|it| it.workspace.name.clone()).unwrap_or_default();
+    let name = synced.map_or_default(|it| it.workspace.name.clone());
     let reply = synced.and_then(|it| delivery::describe_reply(&it.workspace, &summary));
     let file = reply.as_ref().and_then(|it| it.file.as_ref());
     let result = dialog::show(ui, tr!("bundles-taken"), DIALOG_WIDTH, |ui| {

@@ -233,8 +233,7 @@ fn usual_baselines(
     let (ReviewSubject::Existing(id) | ReviewSubject::Migrated(id)) = subject else {
         return BTreeSet::new();
     };
-    let mut baselines =
-        workspace.settings.get(&id).map(ReviewSettings::baselines).unwrap_or_default();
+    let mut baselines = workspace.settings.get(&id).map_or_default(ReviewSettings::baselines);
     baselines.retain(|it| framework.pack().baselines.contains_key(it));
     baselines
 }

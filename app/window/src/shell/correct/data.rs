@@ -59,7 +59,7 @@ impl ReviewForm {
         Some(Self {
             review: review.id,
             title: NameForm::new(RenameTarget::Review(review.id), &review.title),
-            due: review.due.map(labels::format_day).unwrap_or_default(),
+            due: review.due.map_or_default(labels::format_day),
             original_due: review.due,
             today,
             assessment: NameForm::new(RenameTarget::Assessment(assessment.id), &assessment.title),

@@ -116,7 +116,7 @@ fn cells_of(
     let [id, level, na, dont_know, note, basis, date, evidence, text] =
         row::cells_of(framework, &question.id, answer);
     let scale = framework.scale_of(question);
-    let options = scale.map(|it| it.options.as_slice()).unwrap_or_default();
+    let options = scale.map_or_default(|it| it.options.as_slice());
     let chosen = answer.and_then(|answer| match &answer.value {
         AnswerValue::Option(option) => options.iter().find(|it| it.id == *option),
         AnswerValue::NotApplicable { .. }

@@ -410,8 +410,7 @@ fn option_id(
     used_ids: &mut BTreeSet<OptionId>,
 ) -> OptionId {
     let urn = choice.text_at("urn");
-    let tail =
-        urn.strip_prefix(question_urn).map(|it| it.trim_start_matches(':')).unwrap_or_default();
+    let tail = urn.strip_prefix(question_urn).map_or_default(|it| it.trim_start_matches(':'));
     let stem =
         if tail.is_empty() { build::slug(choice.text_at("value")) } else { tail.replace(':', "-") };
     let mut id = Name::nearest(&stem);

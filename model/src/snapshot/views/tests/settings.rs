@@ -95,7 +95,7 @@ fn all_settings_text(workspace: &Workspace) -> String {
         let review = &workspace.reviews[&review_id(label)];
         writeln!(out, "{label}: {}", settings_text(&review.settings)).unwrap();
     }
-    let next = workspace.settings.get(&assessment_id()).map(settings_text).unwrap_or_default();
+    let next = workspace.settings.get(&assessment_id()).map_or_default(settings_text);
     writeln!(out, "next: {next}").unwrap();
     for warning in &workspace.warnings {
         writeln!(out, "warning: {warning:?}").unwrap();

@@ -408,9 +408,9 @@ fn distribution() -> impl Strategy<Value = Vec<(u8, u32, u8, u8)>> {
 fn pair_of(distribution: &[(u8, u32, u8, u8)]) -> Pair {
     let mut pair = Pair::new();
     for (device, seq, fork, holders) in distribution {
-        for i in 0..2 {
+        for (i, side) in pair.sides.iter_mut().enumerate() {
             if holders & (1 << i) != 0 {
-                pair.sides[i].replica.insert_envelope(entry(*device, *seq, *fork), 20);
+                side.replica.insert_envelope(entry(*device, *seq, *fork), 20);
             }
         }
     }

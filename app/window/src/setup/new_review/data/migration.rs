@@ -80,7 +80,7 @@ pub fn migration_key(
     MigrationKey {
         assessment: assessment.id,
         framework: to.hash(),
-        answers_hash: last.map(|it| it.inputs_hash.clone()).unwrap_or_default(),
+        answers_hash: last.map_or_default(|it| it.inputs_hash.clone()),
         locale: i18n::current_locale(),
     }
 }

@@ -167,10 +167,10 @@ fn a_new_device_with_six_peers_fetches_each_record_once() {
         let device = DeviceId::from_bytes([0; 32]);
         link.sessions[0] = SyncSession::new(&device, seed, Duration::ZERO);
     }
-    for node in 1..7 {
+    for node in &mut mesh.nodes[1..7] {
         for device in 0..50 {
             for seq in 0..40 {
-                mesh.nodes[node].insert_envelope(entry(device, seq, 0), 450);
+                node.insert_envelope(entry(device, seq, 0), 450);
             }
         }
     }
