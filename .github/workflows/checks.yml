@@ -43,9 +43,7 @@ jobs:
       - run: rustup toolchain install --profile minimal --component clippy,rustfmt "$RUSTUP_TOOLCHAIN"
       - name: Set up the nightly checks
         if: inputs.nightly
-        run: |
-          rustup target add x86_64-pc-windows-gnu aarch64-apple-darwin
-          echo MUSTER_ADVISORIES=1 >> "$GITHUB_ENV"
+        run: echo MUSTER_ADVISORIES=1 >> "$GITHUB_ENV"
       - uses: Swatinem/rust-cache@v2
         with:
           shared-key: ${{ env.CACHE }}

@@ -45,7 +45,6 @@ jobs:
     container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v4
-      - run: rustup target add x86_64-pc-windows-gnu
       - run: app/packaging/windows-package dist
       - uses: actions/upload-artifact@v4
         with: { name: package-windows, path: dist/* }

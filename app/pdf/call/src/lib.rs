@@ -143,8 +143,9 @@ fn read_request(
 /// Returns the path that starts Muster again.
 fn own_program() -> io::Result<PathBuf> {
     let running = env::current_exe()?;
-    // Cargo builds tests and benchmarks as `deps/NAME-HASH`, and the program beside that folder.
-    if let Some(folder) = running.parent().filter(|it| it.ends_with("deps"))
+    // Cargo builds tests and benchmarks as `build/PACKAGE/HASH/out/NAME-HASH`, and the program
+    // beside `build`.
+    if let Some(folder) = running.ancestors().nth(4).filter(|it| it.ends_with("build"))
         && folder.with_file_name(".cargo-lock").exists()
     {
         return Ok(folder.with_file_name("muster").with_extension(env::consts::EXE_EXTENSION));
