@@ -245,7 +245,7 @@ mod tests {
         for (text, expected) in [
             ("\nrelay = ['public']", "line 2: unknown field `relay`"),
             ("relays = 'public'", "line 1: invalid type"),
-            ("relays = ['public'", "line 1: invalid array"),
+            ("relays = ['public'", "line 1: unclosed array"),
             ("background = no", "line 1"),
             ("relays = ['*.example.org']", "is not the address of a relay"),
             ("relays = []\nsuggested-relay = 'a.example.org'", "isn't among"),
