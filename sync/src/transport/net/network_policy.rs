@@ -90,24 +90,16 @@ impl NetworkPolicy {
         self.current_relays().into_iter().map(|it| it.url).collect()
     }
 
-    /// Returns the old relays, each with its token in the URL, which must never be logged.
-    ///
-    /// iroh takes tokens only from its map of relays, and may make any relay in that map this
-    /// device's home. Its server also reads a token from the URL, so the old relays can stay out of
-    /// the map.
-    pub(super) fn old_relay_urls(&self) -> Vec<iroh::RelayUrl> {
+    fn old_relays(&self) -> Vec<Relay> {
         // An endpoint without a relay of its own can't use any.
         if self.current_relays().is_empty() {
             return Vec::new();
         }
-        let with_token = |relay: Relay| {
-            let plain: iroh::RelayUrl = relay.url.as_str().parse().ok()?;
-            let Some(token) = relay.token else { return Some(plain) };
-            let mut url = (*plain).clone();
-            url.query_pairs_mut().append_pair("token", token.secret());
-            Some(url.into())
-        };
-        self.old.relays.iter().flat_map(permitted_relays).filter_map(with_token).collect()
+        self.old.relays.iter().flat_map(permitted_relays).collect()
+    }
+
+    pub(super) fn old_relay_urls(&self) -> Vec<iroh::RelayUrl> {
+        self.old_relays().iter().filter_map(|it| it.url.as_str().parse().ok()).collect()
     }
 
     /// Returns whether the administrator allows none of the relays that the user has chosen.
@@ -131,21 +123,46 @@ impl NetworkPolicy {
         if self.allowed_relays().is_empty() { names } else { names.with_system_defaults() }.build()
     }
 
-    pub(super) fn relay_mode(&self) -> Result<RelayMode, NetError> {
-        let mut configs = Vec::new();
-        for relay in self.current_relays() {
-            let url: iroh::RelayUrl = relay.url.as_str().parse().ok().ok_or(NetError::Address)?;
-            let mut config = RelayConfig::from(url);
-            if let Some(token) = &relay.token {
-                config = config.with_auth_token(token.secret());
-            }
-            configs.push(config);
+    /// Returns iroh's settings for the relays at which this device may be at home.
+    pub(super) fn relay_configs(&self) -> Vec<Arc<RelayConfig>> {
+        self.current_relays().iter().filter_map(relay_config).map(Arc::new).collect()
+    }
+
+    fn relay_mode(&self) -> Result<RelayMode, NetError> {
+        let current = self.relay_configs();
+        if current.len() < self.current_relays().len() {
+            return Err(NetError::Address);
         }
-        if configs.is_empty() {
+        if current.is_empty() {
             return Ok(RelayMode::Disabled);
         }
-        Ok(RelayMode::Custom(RelayMap::from_iter(configs)))
+        let map = RelayMap::from_iter(current);
+        // iroh dials any relay, but takes tokens only from its map.
+        for old in self.old_relays().iter().filter_map(relay_config) {
+            if old.auth_token.is_some() && !map.contains(&old.url) {
+                map.insert(old.url.clone(), without_probes(&old).ok_or(NetError::Address)?);
+            }
+        }
+        Ok(RelayMode::Custom(map))
     }
+}
+
+fn relay_config(relay: &Relay) -> Option<RelayConfig> {
+    let url: iroh::RelayUrl = relay.url.as_str().parse().ok()?;
+    let mut config = RelayConfig::from(url);
+    config.auth_token = relay.token.as_ref().map(|it| it.secret().to_owned());
+    Some(config)
+}
+
+/// Returns an entry for iroh's map of relays that has the token of `relay`, but is never probed. The
+/// relay then can't become this device's home, and stays the home if it already is.
+///
+/// iroh has no setting for this. It connects to the address under which an entry is stored, but
+/// probes the address inside it. A probe of an address without a host fails before anything is sent.
+pub(super) fn without_probes(relay: &RelayConfig) -> Option<Arc<RelayConfig>> {
+    let mut config = RelayConfig::new("about:blank".parse().ok()?, None);
+    config.auth_token.clone_from(&relay.auth_token);
+    Some(Arc::new(config))
 }
 
 /// Returns the relays of `direct` that this machine may contact.
@@ -362,7 +379,10 @@ pub(super) fn rank_sockets(sockets: impl Iterator<Item = SocketAddr>) -> Vec<Soc
 
 #[cfg(test)]
 mod tests {
+    use tokio::{io::AsyncReadExt as _, net::TcpListener, time::timeout};
+
     use super::*;
+    use crate::transport::net::old_relays;
 
     #[test]
     fn the_public_relays_include_those_that_iroh_names() {
@@ -372,21 +392,43 @@ mod tests {
         }
     }
 
-    #[test]
-    fn an_old_relay_is_dialled_with_its_own_token_and_never_becomes_the_home() {
-        let relay =
-            |url: &str, token: &str| Relay { url: url.parse().unwrap(), token: token.parse().ok() };
-        let old = DirectSync::OwnRelay(relay("https://old.invalid", "a&b"));
+    /// Returns the first request to `server`, in lower case.
+    async fn first_request(server: &TcpListener) -> String {
+        let (mut stream, _) = server.accept().await.unwrap();
+        let mut request = Vec::new();
+        while !request.ends_with(b"\r\n\r\n") {
+            request.push(stream.read_u8().await.unwrap());
+        }
+        String::from_utf8(request).unwrap().to_lowercase()
+    }
+
+    #[tokio::test]
+    async fn an_old_relay_is_dialled_with_its_own_token_and_never_probed() {
+        let old_server = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let new_server = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let relay = |server: &TcpListener, token: &str| Relay {
+            url: format!("http://{}", server.local_addr().unwrap()).parse().unwrap(),
+            token: token.parse().ok(),
+        };
+        let old = DirectSync::OwnRelay(relay(&old_server, "old-token"));
         let policy = NetworkPolicy {
-            relay: Some(relay("https://new.invalid", "new")),
-            old: OldRelays { relays: vec![old], stays_reachable: true },
+            relay: Some(relay(&new_server, "new-token")),
+            old: OldRelays { relays: vec![old], stays_reachable: false },
             ..NetworkMode::Relay.into()
         };
-        let texts =
-            |urls: Vec<iroh::RelayUrl>| urls.iter().map(ToString::to_string).collect::<Vec<_>>();
-        assert_eq!(texts(policy.old_relay_urls()), ["https://old.invalid/?token=a%26b"]);
-        let homes = policy.relay_mode().unwrap().relay_map().urls();
-        assert_eq!(texts(homes), ["https://new.invalid/"]);
+        let endpoint = open_endpoint(&[113; 32], &policy, &MemoryLookup::new()).await.unwrap();
+        let limit = Duration::from_mins(1);
+
+        // iroh probes all relays at once. By its second try, a probe of the old one would be waiting.
+        for _ in 0..2 {
+            let probe = timeout(limit, first_request(&new_server)).await.unwrap();
+            assert!(probe.starts_with("get /ping ") && !probe.contains("old-token"), "{probe}");
+        }
+        tokio::spawn(old_relays::stay_connected(endpoint, policy.old_relay_urls()));
+        let dial = timeout(limit, first_request(&old_server)).await.unwrap();
+        assert!(dial.starts_with("get /relay "), "{dial}");
+        assert!(dial.contains("authorization: bearer old-token\r\n"), "{dial}");
+
         assert!(NetworkPolicy { mode: NetworkMode::Lan, ..policy }.old_relay_urls().is_empty());
     }
 

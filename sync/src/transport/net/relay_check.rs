@@ -4,7 +4,7 @@
 //! iroh gives no reason while it has never reached a relay, so the reason comes from a connection
 //! of our own.
 
-use std::{future::pending, io, time::Duration};
+use std::{future::pending, io, sync::Arc, time::Duration};
 
 use iroh::{Endpoint, SecretKey, Watcher as _};
 use iroh_relay::{
@@ -198,15 +198,15 @@ pub(super) async fn watch_relay(
             never = probe_while_needed(&endpoint, &policy, &mut peer_count) => match never {},
         }
         report(RelayStatus::Connecting);
-        probe_only(&endpoint, &policy, |_| true).await;
+        probe_all(&endpoint, &policy).await;
     }
 }
 
 /// Lets `endpoint` probe only its home relay, and that only while it has peers. It stays connected
 /// there, and devices can still be dialled at every relay.
 ///
-/// iroh 1.4 repeats a handshake with each relay that it probes every 23 seconds, which costs over 1
-/// MB an hour. The probe finds this device's public address, without which no connection becomes
+/// iroh repeats a handshake with each relay that it probes every 23 seconds, which costs over 1 MB
+/// an hour. The probe finds this device's public address, without which no connection becomes
 /// direct.
 async fn probe_while_needed(
     endpoint: &Endpoint,
@@ -214,16 +214,24 @@ async fn probe_while_needed(
     peer_count: &mut watch::Receiver<usize>,
 ) -> ! {
     let Some(home) = endpoint.home_relay_status().get().pop() else { pending::<!>().await };
+    let relays = policy.relay_configs();
+    for other in relays.iter().filter(|it| it.url != *home.url()) {
+        endpoint.remove_relay(&other.url).await;
+    }
+    let Some(home) = relays.iter().find(|it| it.url == *home.url()) else { pending::<!>().await };
     loop {
-        probe_only(endpoint, policy, |it| it == home.url()).await;
         loop {
             wait_for_count(peer_count, |it| *it == 0).await;
             if timeout(REST_AFTER, wait_for_count(peer_count, |it| *it > 0)).await.is_err() {
                 break;
             }
         }
-        probe_only(endpoint, policy, |_| false).await;
+        // iroh would leave a home relay that is removed from its map.
+        if let Some(resting) = network_policy::without_probes(home) {
+            endpoint.insert_relay(home.url.clone(), resting).await;
+        }
         wait_for_count(peer_count, |it| *it > 0).await;
+        endpoint.insert_relay(home.url.clone(), Arc::clone(home)).await;
     }
 }
 
@@ -234,31 +242,19 @@ async fn wait_for_count(peer_count: &mut watch::Receiver<usize>, is_wanted: fn(&
     }
 }
 
-/// Sets the relays that `endpoint` probes, among those of `policy`.
-async fn probe_only(
-    endpoint: &Endpoint,
-    policy: &NetworkPolicy,
-    is_wanted: impl Fn(&iroh::RelayUrl) -> bool,
-) {
-    let Ok(mode) = policy.relay_mode() else { return };
-    for relay in mode.relay_map().relays::<Vec<_>>() {
-        if is_wanted(&relay.url) {
-            endpoint.insert_relay(relay.url.clone(), relay).await;
-        } else {
-            endpoint.remove_relay(&relay.url).await;
-        }
+/// Lets `endpoint` probe all relays of `policy`. iroh does so at once, even if it knew them already.
+async fn probe_all(endpoint: &Endpoint, policy: &NetworkPolicy) {
+    for relay in policy.relay_configs() {
+        endpoint.insert_relay(relay.url.clone(), relay).await;
     }
 }
 
 /// Lets `endpoint` try the relays again with the current name servers. iroh reads those only when
 /// an interface changes, which can be before the system has set them.
 async fn reconnect(endpoint: &Endpoint, policy: &NetworkPolicy) {
-    let (Ok(resolver), Ok(mode)) = (endpoint.dns_resolver(), policy.relay_mode()) else { return };
+    let Ok(resolver) = endpoint.dns_resolver() else { return };
     resolver.reset();
-    // Inserting a known relay makes iroh probe all of them at once.
-    if let Some(relay) = mode.relay_map().relays::<Vec<_>>().pop() {
-        endpoint.insert_relay(relay.url.clone(), relay).await;
-    }
+    probe_all(endpoint, policy).await;
 }
 
 #[cfg(test)]
