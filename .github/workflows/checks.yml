@@ -14,7 +14,7 @@ jobs:
     outputs:
       parts: ${{ steps.list.outputs.parts }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - id: list
         run: echo "parts=$(bash .ci/run ${MODE:+"$MODE"} --list | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
 
@@ -37,7 +37,7 @@ jobs:
       # These parts compile libraries or tools in their own way. The others read the cache that `tests` saves.
       CACHE: ${{ contains(fromJSON('["lints", "docs", "dependencies", "fuzz", "wine", "macos"]'), matrix.part) && matrix.part || 'tests' }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 } # The parts `versions` and `network` build the previous release.
       - run: git config --global --add safe.directory "$PWD"
       - run: rustup toolchain install --profile minimal --component clippy,rustfmt "$RUSTUP_TOOLCHAIN"
@@ -50,7 +50,7 @@ jobs:
           save-if: ${{ github.ref_name == 'main' && env.CACHE == matrix.part }}
       - name: Cache the relay server and cargo-deny
         if: matrix.part == 'network' || matrix.part == 'dependencies'
-        uses: actions/cache@v4
+        uses: actions/cache@v6
         with:
           key: tools-${{ matrix.part }}-${{ hashFiles('Cargo.lock') }}
           path: |
@@ -59,7 +59,7 @@ jobs:
       - run: bash .ci/run ${MODE:+"$MODE"} ${{ matrix.part }} 2>&1 | tee "$RUNNER_TEMP/log"
       - name: Fail if a check was skipped
         run: if grep -a '^!! NOT RUN' "$RUNNER_TEMP/log"; then exit 1; fi
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure() || matrix.part == 'pictures'
         with:
           name: ${{ matrix.part }}

@@ -19,14 +19,14 @@ jobs:
       options: --init # It reaps the processes that the tests detach.
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: .ci/run tests
 
   linux:
     runs-on: ubuntu-latest
     container: rust:1.100-bookworm # its C library decides which systems can run the program
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Check that Cargo.toml has the tag's version, a maintainer and an address
         if: github.ref_type == 'tag'
         run: |
@@ -37,16 +37,16 @@ jobs:
           [ -n "${github_owner:-}" ] || fail "Set repository to the address on GitHub"
       - run: git config --global --add safe.directory "$PWD"
       - run: app/packaging/release dist
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: package-linux, path: dist/* }
 
   windows:
     runs-on: ubuntu-latest
     container: rust:1.100-bookworm
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: app/packaging/windows-package dist
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: package-windows, path: dist/* }
 
   windows-start:
@@ -54,7 +54,7 @@ jobs:
     runs-on: windows-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { name: package-windows }
       - shell: pwsh
         run: |
@@ -67,10 +67,10 @@ jobs:
     env:
       RUSTUP_TOOLCHAIN: "1.100"
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: rustup toolchain install --profile minimal --target aarch64-apple-darwin,x86_64-apple-darwin "$RUSTUP_TOOLCHAIN"
       - run: app/packaging/macos-package dist
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: package-macos, path: dist/* }
 
   macos-start:
@@ -78,7 +78,7 @@ jobs:
     runs-on: macos-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { name: package-macos }
       - run: |
           hdiutil attach -nobrowse ./*.dmg
@@ -95,8 +95,8 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with: { pattern: "package-*", path: dist, merge-multiple: true }
       - name: Write the notes and the checksums
         # The notes are the changelog's first section, so a trial version needs none of its own.
