@@ -15,7 +15,7 @@ pub(crate) mod outlook;
 pub(crate) mod reply;
 pub mod unpack;
 
-use std::collections::BTreeSet;
+use std::{borrow::Cow, collections::BTreeSet};
 
 use mailparse::{DispositionType, MailHeader, MailHeaderMap as _, ParsedMail};
 use muster_base::names::printable_lines;
@@ -235,7 +235,7 @@ impl PartReader<'_> {
         let damaged = |_err| MailError::Damaged;
         match kind {
             "text/plain" if !is_attached => {
-                let body = part.get_body().map_err(damaged)?;
+                let body = decode_body(part).map_err(damaged)?;
                 let is_flowed = part
                     .ctype
                     .params
@@ -244,7 +244,7 @@ impl PartReader<'_> {
                 return Ok(PartText::from_plain(if is_flowed { join_flowed(&body) } else { body }));
             }
             "text/html" if !is_attached => {
-                let text = PartText::from_html(&part.get_body().map_err(damaged)?)?;
+                let text = PartText::from_html(&decode_body(part).map_err(damaged)?)?;
                 // Quotation marks can make the text much longer than its HTML, so a long text
                 // counts as several parts.
                 *self.parts += text.length() / TEXT_PER_PART;
@@ -266,6 +266,20 @@ impl PartReader<'_> {
         }
         Ok(PartText::default())
     }
+}
+
+/// Returns the text of a part that has no parts in it.
+fn decode_body(part: &ParsedMail<'_>) -> Result<String, mailparse::MailParseError> {
+    // This is also the default for a part that names no encoding, and may contain any.
+    if part.ctype.charset.eq_ignore_ascii_case("us-ascii") {
+        return Ok(decode_unlabelled(&part.get_body_raw()?).into_owned());
+    }
+    part.get_body()
+}
+
+/// Decodes text of an unknown encoding: as UTF-8 if it is valid, or else as Windows-1252.
+fn decode_unlabelled(bytes: &[u8]) -> Cow<'_, str> {
+    str::from_utf8(bytes).map_or_else(|_| encoding_rs::WINDOWS_1252.decode(bytes).0, Cow::Borrowed)
 }
 
 /// Returns the parts between the lines `--boundary`, but at most one more than [`MAX_PARTS`].
@@ -455,4 +469,22 @@ pub(crate) fn split_mailbox(bytes: &[u8]) -> Vec<&[u8]> {
     }
     mails.extend(bytes.get(begin..).filter(|it| !it.is_empty()));
     mails
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_body_that_names_no_usable_encoding_keeps_its_letters() {
+        let text = "S2 don’t know, Größe";
+        let (windows_text, ..) = encoding_rs::WINDOWS_1252.encode(text);
+        for kind in ["text/plain", "text/html", "text/plain; charset=US-ASCII"] {
+            for body in [text.as_bytes(), &windows_text] {
+                let head = format!("From: ben@example.com\r\nContent-Type: {kind}\r\n\r\n");
+                let mail = read(&[head.as_bytes(), body].concat()).unwrap();
+                assert_eq!(mail.texts.concat().trim(), text, "{kind}");
+            }
+        }
+    }
 }

@@ -4,10 +4,7 @@
 //! Sources: MS-OXPROPS for the ids of properties, and MS-OXMSG for the file,
 //! <https://learn.microsoft.com/en-us/openspecs/exchange_server_protocols/ms-oxmsg/b046868c-9fbf-41ae-9ffb-8de2bd4eec82>.
 
-use std::{
-    borrow::Cow,
-    io::{Cursor, Read as _},
-};
+use std::io::{Cursor, Read as _};
 
 use cfb::CompoundFile;
 
@@ -77,7 +74,8 @@ fn read_message(
         file.text(folder, SENDER_NAME).filter(|it| !it.is_empty()).unwrap_or(headers.sender);
     let mut text = PartText::from_plain(plain.unwrap_or_default());
     if let Some(html) = html {
-        text.add_alternative(PartText::from_html(&decode_html(&html))?);
+        // Outlook stores it in the sender's encoding.
+        text.add_alternative(PartText::from_html(&mail::decode_unlabelled(&html))?);
     }
     file.parts += text.length() / mail::TEXT_PER_PART;
     // A colleague's absence notice has never left the company's server, so it may have no headers.
@@ -119,12 +117,6 @@ fn read_message(
         });
     }
     Ok(mail)
-}
-
-/// Decodes the HTML body. Outlook stores it in the sender's encoding; if that isn't UTF-8,
-/// Windows-1252 is assumed.
-fn decode_html(bytes: &[u8]) -> Cow<'_, str> {
-    str::from_utf8(bytes).map_or_else(|_| encoding_rs::WINDOWS_1252.decode(bytes).0, Cow::Borrowed)
 }
 
 /// A saved mail. Each property is a stream whose name has the number and type of the property.
