@@ -211,3 +211,22 @@ fn the_next_review_offers_what_was_never_sent_and_forgets_what_is_erased() {
     ben.ok(&["--review", "2026 H1", "answer", "S1", "--erase-note", "--yes"]);
     assert!(!ben.ok(&["answer", "S1"]).contains("Harsh words"));
 }
+
+#[test]
+fn sending_only_the_changes_leads_to_the_other_answers_of_last_time() {
+    let (_folder, ana, ben) = ana_and_ben();
+    for question in ["S1", "S2", "S3"] {
+        ben.ok(&["answer", question, "2"]);
+    }
+    assert!(!ben.run(&["send"]).err.contains("last time"));
+    hand_over(&ben, &ana);
+    ana.ok(&["review", "end", "--yes"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", "Next"]);
+    hand_over(&ana, &ben);
+    ben.ok(&["answer", "S1", "3"]);
+    let said = ben.run(&["send"]).err;
+    assert!(said.contains("2 answers from last time") && said.contains("--confirm"), "{said}");
+    ben.ok(&["answer", "--confirm"]);
+    assert!(!ben.run(&["send"]).err.contains("last time"));
+}

@@ -30,7 +30,7 @@ use crate::{
     arguments::{self, UserConsent, files, find, guest::ForGuest},
     output::{CliOutput, delivery::silence_now, failure::Failure},
     session::{CliSession, ReviewContext},
-    shared::answer::{note_promise, own_answers, own_questions},
+    shared::answer::{note_promise, own_answers, unrepeated_answers},
 };
 
 /// Answer your questions one by one, or a single one
@@ -301,15 +301,9 @@ async fn confirm_all(
     let workspace = context.workspace();
     let review = &context.review;
     let member = respondent(context)?;
-    let lane = review.lanes.get(&member);
-    let mut questions = own_questions(context);
-    // A withdrawn answer stays withdrawn.
-    questions.retain(|question| lane.is_none_or(|it| !it.answers.contains_key(&question.id)));
-    let last_answers = workspace.last_answers(review, member, &questions);
     let mut answers = Vec::new();
     let [mut changed, mut fixed, mut unclear] = [const { Vec::new() }; 3];
-    for question in questions {
-        let Some(last) = last_answers.get(&question.id) else { continue };
+    for (question, last) in unrepeated_answers(context) {
         let name = labels::short_name(question);
         match last.status {
             LastAnswerStatus::Offered if review.has_unclear_line(member, &question.id) => {

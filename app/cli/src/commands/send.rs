@@ -3,7 +3,7 @@
 use muster_core::text::labels;
 use muster_model::{
     review::SubmitAnswers,
-    snapshot::{LaneView, progress::Progress},
+    snapshot::{LaneView, last_answers::LastAnswerStatus, progress::Progress},
 };
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::node::state::delivery::DeliveryStage;
@@ -13,7 +13,7 @@ use crate::{
     arguments::guest::ForGuest,
     output::{CliOutput, delivery, failure::Failure},
     session::{CliSession, ReviewContext},
-    shared::late,
+    shared::{answer::unrepeated_answers, late},
 };
 
 /// Send your answers as they are now
@@ -75,6 +75,7 @@ pub(super) async fn run(
         None => send_submission(session, &context, out).await?,
     };
     note_submission_state(session, &context, out)?;
+    note_unrepeated_answers(&context, out)?;
     out.json(json!({ "review": context.review.id, "answered": answered, "assigned": assigned, "unassigned": unassigned, "delivery": delivery }))
 }
 
@@ -98,6 +99,21 @@ fn note_submission_state(
         out.line(format!("This came after collecting ended, and doesn't count yet. {advice}"))?;
     }
     before.sealed_note().map_or(Ok(()), |it| out.note(it))
+}
+
+/// Tells a user who has reported only changes how to keep their other answers.
+fn note_unrepeated_answers(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
+    let unrepeated = unrepeated_answers(context);
+    let count = unrepeated.iter().filter(|(_, it)| it.status == LastAnswerStatus::Offered).count();
+    if count == 0 {
+        return Ok(());
+    }
+    let guest = context.guest.as_ref().map_or_default(|it| format!(" --for \"{}\"", it.name));
+    out.note(format!(
+        "Not included: {} from last time. If nothing else has changed, run \
+         `muster answer --confirm{guest}`, and send again.",
+        labels::count(count, "answer", "answers")
+    ))
 }
 
 /// Sends the user's submission by folder and network, and prints where it is then. Returns the same

@@ -14,6 +14,7 @@ use muster_core::text::{
     i18n::{SystemLocale, tr, with_locale},
     labels, promise,
 };
+use muster_model::snapshot::last_answers::LastAnswer;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerRoute, AnswerState},
     framework::Node,
@@ -54,6 +55,17 @@ pub(crate) fn former_basis(old: &Answer, new: &Answer) -> Option<String> {
 /// Returns the answers of the respondent in the review.
 pub(crate) fn own_answers(context: &ReviewContext) -> Option<&BTreeMap<NodeId, AnswerState>> {
     Some(context.review.lanes.get(&context.respondent()?)?.answers.as_ref())
+}
+
+/// Returns the respondent's answers of the last review to the questions that have none yet.
+pub(crate) fn unrepeated_answers(context: &ReviewContext) -> Vec<(&Node, LastAnswer)> {
+    let Some(member) = context.respondent() else { return Vec::new() };
+    let answers = own_answers(context);
+    let mut questions = own_questions(context);
+    // A withdrawn answer stays withdrawn.
+    questions.retain(|question| answers.is_none_or(|it| !it.contains_key(&question.id)));
+    let mut last = context.workspace().last_answers(&context.review, member, &questions);
+    questions.into_iter().filter_map(|it| Some((it, last.remove(&it.id)?))).collect()
 }
 
 /// Names the imported table, if the answers are its and not the respondent's.
