@@ -79,13 +79,13 @@ impl Workspace {
         if self.is_lead_judgement(review, question) {
             return Some(Stake::EarlierJudgement);
         }
-        // People who overrated a subject give the same answer once it is fixed. That ends no
-        // agreement, so only the group can let the rating rise.
+        // People who overrated a subject give the same answer once it is fixed, and those who spoke
+        // for the agreed level may be silent. Neither ends an agreement, so only the group can.
         let framework = self.framework_of(review)?;
         let scale = framework.scale_of(framework.node(question)?)?;
-        let is_too_low = review.check_of(question).is_none()
-            && review.is_answered_above_earlier_agreement(scale, question);
-        is_too_low.then_some(Stake::EarlierAgreement)
+        let is_contradicted = review.check_of(question).is_none()
+            && review.is_answered_beside_earlier_agreement(scale, question);
+        is_contradicted.then_some(Stake::EarlierAgreement)
     }
 }
 

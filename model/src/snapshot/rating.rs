@@ -244,9 +244,9 @@ impl Review {
         })
     }
 
-    /// Returns whether `question` has answers, and all of them are above the level that an earlier
-    /// review agreed on.
-    pub(crate) fn is_answered_above_earlier_agreement(
+    /// Returns whether `question` has answers, and all of them are on one side of the level that an
+    /// earlier review agreed on.
+    pub(crate) fn is_answered_beside_earlier_agreement(
         &self,
         scale: &Scale,
         question: &NodeId,
@@ -255,8 +255,20 @@ impl Review {
         let last = self.earlier.ratings.get(question);
         let agreed = last.and_then(|it| number(it.agreed.as_ref()?.agreement.value.as_ref()?));
         let answers = self.inputs.iter().flat_map(|it| given_answers(it, question));
-        let lowest = answers.filter_map(|(_, value)| number(value)).min();
-        !self.hides_answers() && agreed.zip(lowest).is_some_and(|(agreed, lowest)| agreed < lowest)
+        let levels: Vec<_> = answers.filter_map(|(_, value)| number(value)).collect();
+        let (Some(agreed), Some(lowest), Some(highest)) =
+            (agreed, levels.iter().min(), levels.iter().max())
+        else {
+            return false;
+        };
+        !self.hides_answers() && !(*lowest..=*highest).contains(&agreed)
+    }
+
+    /// Returns the levels that people had chosen when they reached the earlier agreement that still
+    /// rates `question`; empty if there is none.
+    pub fn levels_behind_earlier_agreement(&self, question: &NodeId) -> Vec<&OptionId> {
+        let last = self.earlier_agreement(question).and(self.earlier.ratings.get(question));
+        last.into_iter().flat_map(|it| it.levels.values()).flatten().collect()
     }
 
     /// Returns the levels of the answers to `question` that count.

@@ -142,6 +142,26 @@ fn interviews_are_not_called_a_self_assessment() {
 }
 
 #[test]
+fn an_agreement_that_only_the_silent_spoke_for_is_asked_about_again_and_keeps_its_words() {
+    for levels in [[1, 1, 2], [1, 1, 3], [3, 3, 1]] {
+        let (_temp_dir, ana) = with_backups_at(levels);
+        ana.ok(&["agree", "T5", "2"]);
+        let observation = || ana.json(&["finding", "list"])["findings"][0]["observation"].clone();
+        let words = observation();
+        assert!(words.as_str().is_some_and(|it| !it.is_empty()), "{words}");
+        next_review(&ana, "H2");
+        for (name, level) in COLLEAGUES.into_iter().zip(levels) {
+            let level = if name == "Dag" { 0 } else { level };
+            answer(&ana, DEFAULT, name, |it| level_among(it, 3, &[("T5", level)]));
+        }
+        ana.ok(&["review", "end", "--yes"]);
+        assert!(ana.run(&["discuss"]).err.contains("agree T5"), "{levels:?}");
+        assert_eq!(findings(&ana), ["T5 high open"]);
+        assert_eq!(observation(), words, "{levels:?}");
+    }
+}
+
+#[test]
 fn a_colleague_who_never_joined_stays_counted_after_the_signature() {
     let (_temp_dir, ana) = rated(DEFAULT, 3, &[]);
     ana.invite(&["Ben", "--dimensions", "technology"]);

@@ -365,15 +365,27 @@ impl Wording<'_> {
             finding.shortfall.as_ref().or(self.last_known_level()).or(finding.level.as_ref())?;
         let question = self.question.filter(|_| !self.has_recovered())?;
         let position = self.position_of_gap(level)?;
-        let chosen = self.chosen_positions();
-        let range = chosen.iter().min().zip(chosen.iter().max());
-        if range.is_some_and(|(low, high)| !(*low..=*high).contains(&position))
+        if self.is_outside_answers(position)
             || self.list.rated.is_some_and(Review::is_imported)
             || self.framework.has_replies_as_levels()
         {
             return None;
         }
         own_anchor(self.framework, question, level).map(str::to_owned)
+    }
+
+    /// Returns whether the question has answers, and the level at `position` is above or below all
+    /// of them.
+    fn is_outside_answers(&self, position: usize) -> bool {
+        let Some((rated, standing)) = self.rating else { return false };
+        let mut chosen = self.chosen_positions();
+        if chosen.is_empty() {
+            return false;
+        }
+        // An agreement that lasts still describes the subject if some of its people are silent now.
+        let earlier = rated.review.levels_behind_earlier_agreement(&standing.question.id);
+        chosen.extend(earlier.into_iter().filter_map(|it| standing.position_of(it)));
+        chosen.iter().all(|it| *it < position) || chosen.iter().all(|it| *it > position)
     }
 
     /// Returns the position of `level` on the question's scale; `None` if that level is enough.
