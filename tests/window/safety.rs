@@ -277,25 +277,36 @@ fn a_locked_keychain_is_named_and_can_be_tried_again() {
 }
 
 #[test]
-fn the_recovery_code_replaces_a_lost_keychain_in_one_dialog() {
-    let data_dir = tempfile::tempdir().unwrap();
-    let code = postpone_first_dialog(data_dir.path());
-    let folder = fs::read_dir(data_dir.path().join("workspaces")).unwrap().next().unwrap();
-    let key = folder.unwrap().path().join("key");
-    let lost = Passphrase::new("four kettles on a hill");
-    Identity::load(&key).unwrap().set_keychain_passphrase(&key, &lost).unwrap();
+fn the_recovery_code_replaces_a_lost_keychain_or_passphrase_in_one_dialog() {
+    for is_in_keychain in [true, false] {
+        let data_dir = tempfile::tempdir().unwrap();
+        let code = postpone_first_dialog(data_dir.path());
+        let folder = fs::read_dir(data_dir.path().join("workspaces")).unwrap().next().unwrap();
+        let key = folder.unwrap().path().join("key");
+        let lost = Passphrase::new("four kettles on a hill");
+        let identity = Identity::load(&key).unwrap();
+        if is_in_keychain {
+            identity.set_keychain_passphrase(&key, &lost).unwrap();
+        } else {
+            identity.set_passphrase(&key, Some(&lost)).unwrap();
+        }
 
-    let mut window = open_offline(data_dir.path());
-    wait_for(&mut window, "Enter the recovery code");
-    press(&mut window, "Enter the recovery code");
-    type_into(&mut window, "Recovery code", &code);
-    press(&mut window, "Use the code");
-    wait_until(&mut window, |it| it.state().node_state().unopened.is_empty());
-    let workspace = &window.state().node_state().workspaces.values().next().unwrap().workspace;
-    assert_eq!(
-        (workspace.own_member().unwrap().name.as_str(), workspace.reviews.len()),
-        ("Mara", 1)
-    );
+        let mut window = open_offline(data_dir.path());
+        if !is_in_keychain {
+            wait_for(&mut window, "Unlock");
+            press(&mut window, "Unlock");
+        }
+        wait_for(&mut window, "Enter the recovery code");
+        press(&mut window, "Enter the recovery code");
+        type_into(&mut window, "Recovery code", &code);
+        press(&mut window, "Use the code");
+        wait_until(&mut window, |it| it.state().node_state().unopened.is_empty());
+        let workspace = &window.state().node_state().workspaces.values().next().unwrap().workspace;
+        assert_eq!(
+            (workspace.own_member().unwrap().name.as_str(), workspace.reviews.len()),
+            ("Mara", 1)
+        );
+    }
 }
 
 #[test]

@@ -172,12 +172,14 @@ fn draw_keychain_workspace(
 /// Asks for the passphrase of a workspace.
 fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>, home: &HomePage) {
     let Some((id, mut passphrase)) = cx.page_state.unlocking.take() else { return };
-    if !home.locked.iter().any(|(it, _)| *it == id) {
-        return;
-    }
+    let Some((_, path)) = home.locked.iter().find(|(it, _)| *it == id) else { return };
     let result = dialog::show(ui, tr!("home-unlock"), 460.0, |ui| {
         dialog::head(ui, tr!("home-passphrase-title"), tr!("home-passphrase-about"));
         field::secret(ui, tr!("home-passphrase"), "", &mut passphrase);
+        if Button::link(tr!("safety-keychain-enter")).ui(ui).clicked() {
+            cx.route(Route::RestoreLocked(path.clone()));
+            return Some(false);
+        }
         let why_not = passphrase.is_empty().then_some(tr!("home-passphrase-missing"));
         dialog::confirm(ui, Button::primary(tr!("home-unlock")).why_not(why_not))
     });

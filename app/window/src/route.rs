@@ -54,7 +54,7 @@ pub enum Route {
     ReplaceRecoveryCode(WorkspaceId),
     /// Opens the dialog that continues the workspace shown in a new one.
     ContinueWorkspace,
-    /// Asks for the recovery code of the workspace in this folder, which the keychain doesn't open.
+    /// Asks for the recovery code of the workspace in this folder, whose key can't be unlocked.
     RestoreLocked(PathBuf),
     /// Asks for a shared folder, and adds it.
     ChooseSharedFolder,

@@ -15,7 +15,7 @@ home-locked-about = Der Name erscheint nach dem Entsperren. Ordner: { $folder }
 home-unlock = Entsperren
 home-passphrase-title = Passphrase eingeben
 home-passphrase-about =
-    Die Schlüsseldatei auf diesem Gerät ist mit einer Passphrase geschützt. Eine vergessene Passphrase lässt sich nicht wiederherstellen.
+    Ist sie verloren, gibt die Leitung den Wiederherstellungscode ein. Andere Mitglieder entfernen die Organisation hier und bitten um eine neue Einladung.
 home-passphrase = Passphrase
 home-passphrase-missing = Geben Sie zuerst die Passphrase ein
 home-remove-dialog = Von diesem Gerät entfernen

@@ -141,8 +141,7 @@ fn repair_log(dir: &WorkspaceDir) -> Result<String, CommandError> {
     ))
 }
 
-/// Opens the workspace in `dir`, whose key file the keychain no longer opens, with the new keys in
-/// `identity`.
+/// Opens the workspace in `dir`, whose key file can't be unlocked, with the new keys in `identity`.
 ///
 /// All envelopes and attached files stay. The old log and key file are put aside, and local
 /// settings begin again. The key file changes last, so that an interrupted call can be repeated.

@@ -198,7 +198,7 @@ impl WorkspaceDir {
         self.key_path().with_extension("new")
     }
 
-    /// Copy of a key file that the keychain no longer opened, and that a new key has replaced.
+    /// Copy of a key file that could no longer be unlocked, and that a new key has replaced.
     pub(super) fn locked_key_path(&self) -> PathBuf {
         self.key_path().with_extension("locked")
     }

@@ -200,6 +200,34 @@ fn a_copied_folder_brings_back_answers_that_never_left_it_or_says_that_they_are_
 }
 
 #[test]
+fn the_code_replaces_a_forgotten_passphrase_only_on_request() {
+    let (_folder, ana, code) = lone_consultant();
+    let (_other_folder, _, other_code) = lone_consultant();
+    let bundle = ana.export_bundle("backup.bundle");
+    let protect = ["org", "protect", "passphrase"];
+    assert_eq!(ana.run_with_input("four kettles on a hill\n", &protect).code, 0);
+    let output = ana.run_with_input(
+        "four kettles on a hill\n",
+        &["--unlock", "-", "answer", "S1", "2", "--note", "after the backup"],
+    );
+    assert_eq!(output.code, 0, "{output:?}");
+    let key = ana.log().with_file_name("key");
+    let locked_key = fs::read(&key).unwrap();
+    let locked_folder = key.parent().unwrap().to_str().unwrap();
+
+    assert!(ana.run(&["status"]).err.contains("`muster restore`"));
+    assert!(ana.run_with_input(&code, &["restore"]).err.contains(locked_folder));
+    assert_eq!(ana.run_with_input(&code, &["restore", &bundle, "--me", "Ana"]).code, 1);
+    let restore = ["restore", locked_folder, "--me", "Ana"];
+    assert_eq!(ana.run_with_input(&other_code, &restore).code, 1);
+    assert_eq!(fs::read(&key).unwrap(), locked_key);
+
+    let output = ana.run_with_input(&code, &restore);
+    assert_eq!(output.code, 0, "{output:?}");
+    assert!(ana.ok(&["answer", "S1"]).contains("after the backup"));
+}
+
+#[test]
 fn a_restore_that_can_not_work_says_why_and_leaves_nothing() {
     let (folder, ana, code) = lone_consultant();
     let (_other_folder, _, other_code) = lone_consultant();

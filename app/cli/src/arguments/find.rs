@@ -95,7 +95,11 @@ fn named_workspace(node_state: &NodeState, wanted: &str) -> Result<Arc<SyncedWor
     let all = node_state.workspaces.values().cloned().collect();
     match pick_match("organisation", wanted, all, fits, workspace_name) {
         Err(Failure::Usage(advice)) if !locked.is_empty() => {
-            let remedy = format!("{}. {}", describe_locked(node_state), advice.remedy);
+            let mut remedy = describe_locked(node_state);
+            // It lists the other organisations, and there may be none.
+            if !advice.remedy.is_empty() {
+                remedy = format!("{remedy}. {}", advice.remedy);
+            }
             Err(Failure::usage(advice.headline, remedy))
         }
         found => found,
@@ -125,7 +129,8 @@ fn only_workspace(node_state: &NodeState) -> Result<Arc<SyncedWorkspace>, Failur
             }
             Some(unopened) if unopened.locked.is_some() => {
                 let advice = muster_core::text::advice::on_identity(&IdentityError::Locked);
-                Failure::failed(advice.headline, advice.remedy)
+                let forgotten = "If you have forgotten it, an owner runs `muster restore`";
+                Failure::failed(advice.headline, format!("{}. {forgotten}", advice.remedy))
             }
             Some(unopened) => Failure::failed(
                 format!("The only organisation here can't be opened: {}", unopened.sentence),

@@ -36,7 +36,7 @@ const MAX_CODE_FILE: u64 = 4 << 10;
 /// becomes an owner's, and keeps using a backup or shared folder.
 ///
 /// Without a path, it makes you an owner of the organisation on this device, even if the keychain
-/// has lost its key.
+/// has lost its key. If you have forgotten its passphrase, it tells you which folder to name.
 ///
 /// Muster asks for the code, and for the passphrase of a sync file that has one. It reads them from
 /// standard input, a line each, so that they don't stay in your shell history.
@@ -210,12 +210,19 @@ fn find_on_this_device(
         return Ok(RestoreSource::ThisDevice(synced.workspace.id));
     }
     let node_state = session.node_state();
-    let locked: Vec<_> = node_state.unopened.iter().filter(|it| it.needs_keychain).collect();
+    let locked: Vec<_> = node_state.unopened.iter().filter(|it| it.locked.is_some()).collect();
+    let in_keychain: Vec<_> = locked.iter().filter(|it| it.needs_keychain).collect();
+    if let [only] = in_keychain.as_slice() {
+        out.note(tr!("safety-keychain-enter-about"))?;
+        return Ok(RestoreSource::DataFolder(only.path.clone()));
+    }
     let remedy = match locked.as_slice() {
-        [only] => {
-            out.note(tr!("safety-keychain-enter-about"))?;
-            return Ok(RestoreSource::DataFolder(only.path.clone()));
-        }
+        // The user may merely have left out the passphrase, and shouldn't lose their key for that.
+        [only] => format!(
+            "If you know the locked organisation's passphrase, add `--unlock -`. If you have forgotten \
+             it, this device needs a new key: `muster restore \"{}\"`",
+            only.path.display()
+        ),
         [] if !node_state.workspaces.is_empty() => {
             return Ok(RestoreSource::ThisDevice(session.synced_workspace()?.workspace.id));
         }
@@ -223,7 +230,10 @@ fn find_on_this_device(
         several => {
             let paths: Vec<String> =
                 several.iter().map(|it| it.path.display().to_string()).collect();
-            format!("Name the folder of one locked organisation: {}", paths.join(", "))
+            format!(
+                "Name the folder of the organisation whose key or passphrase is lost: {}",
+                paths.join(", ")
+            )
         }
     };
     Err(Failure::usage("The place to restore from is missing", remedy))

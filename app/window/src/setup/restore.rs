@@ -54,7 +54,7 @@ pub struct RestoreState {
     owner: String,
     takes_over: bool,
     allows_old_code: bool,
-    /// Whether the backup is a workspace of this device that the keychain doesn't open.
+    /// Whether the backup is a workspace of this device whose key can't be unlocked.
     is_locked: bool,
 }
 
@@ -123,7 +123,7 @@ pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     }
 }
 
-/// Opens the dialog for the workspace at `path`, which the keychain doesn't open.
+/// Opens the dialog for the workspace at `path`, whose key can't be unlocked.
 pub(crate) fn open_for_locked(cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     let backup = Some(Ok(Backup::Folder(path)));
     cx.page_state.restore =

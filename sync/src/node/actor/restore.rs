@@ -3,7 +3,7 @@
 //!
 //! A copy is checked before anything is written. If a restore is interrupted later, repeating it
 //! completes it. On a device that has the workspace, it merges the copy and makes the user an
-//! owner. If the keychain no longer opens the workspace, the device gets a new key.
+//! owner. If the device can no longer unlock its key, it gets a new one.
 
 use std::path::Path;
 
@@ -238,6 +238,18 @@ impl NodeActor {
         RestoreError::AlreadyHere(name.unwrap_or_default()).into()
     }
 
+    /// Returns whether a restore from `source` replaces the locked key of `workspace`.
+    fn has_lost_key(&self, workspace: WorkspaceId, source: &RestoreSource) -> bool {
+        let Some(locked) = self.failed_to_open.iter().find(|it| it.locked == Some(workspace))
+        else {
+            return false;
+        };
+        // The user may know the passphrase, and only be trying out a backup. They give it up by
+        // choosing the locked folder itself.
+        let is_given_up = matches!(source, RestoreSource::DataFolder(path) if *path == locked.path);
+        locked.needs_keychain || is_given_up
+    }
+
     fn replace_locked_key(
         &mut self,
         workspace: WorkspaceId,
@@ -267,7 +279,7 @@ impl NodeActor {
             Some(RestoredAs::choose(&preview, request)?)
         };
         let identity = Identity::from_seed(randomness::random_bytes()?);
-        if self.failed_to_open.iter().any(|it| it.needs_keychain && it.locked == Some(workspace)) {
+        if self.has_lost_key(workspace, &request.source) {
             self.replace_locked_key(workspace, identity, &request.code)?;
         } else {
             self.create_workspace_if_new(workspace, identity, genesis)?;
