@@ -22,6 +22,7 @@ from gi.repository import GLib
 PLACE = Path(sys.argv[2])
 PROGRAM = PLACE / "my programs/muster"
 BEGAN = time.monotonic()
+QUESTIONS = 46
 QUIET = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
 day = 0
 
@@ -93,12 +94,14 @@ def answer_all(level):
 def change_all(level):
     """Goes down the rows of a later review, and chooses `level` until no answer is as last time."""
     sees("What has changed since")
-    def change_next():
+    # A busy machine takes minutes for all rows, so the limit is the number of questions, and not a time.
+    for _ in range(QUESTIONS):
         xdotool("key", "Down")
         time.sleep(1)
         click(*[it for it in widgets() if it.startswith(f"{level} · ")][:1])
-        return any(" changed, 0 as in " in it for it in widgets())
-    eventually("every answer has changed", change_next)
+        if any(" changed, 0 as in " in it for it in widgets()):
+            return
+    sees(" changed, 0 as in ")
 
 
 class Laptop:
