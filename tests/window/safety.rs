@@ -294,6 +294,7 @@ fn the_recovery_code_replaces_a_lost_keychain_or_passphrase_in_one_dialog() {
         let mut window = open_offline(data_dir.path());
         if !is_in_keychain {
             wait_for(&mut window, "Unlock");
+            assert!(!shows(&window, "Use the recovery code"), "that asks for a backup");
             press(&mut window, "Unlock");
         }
         wait_for(&mut window, "Enter the recovery code");

@@ -99,7 +99,8 @@ pub fn ui(
             }
             ui.add_space(theme::XS);
         }
-        if !cx.node_state.unopened.is_empty() {
+        // A locked workspace needs no backup, and has its own way to the recovery code.
+        if !home.damaged.is_empty() {
             draw_restore_button(ui, cx);
         }
         if !cx.node_state.workspaces.is_empty() {

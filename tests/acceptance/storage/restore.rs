@@ -201,8 +201,11 @@ fn a_copied_folder_brings_back_answers_that_never_left_it_or_says_that_they_are_
 
 #[test]
 fn the_code_replaces_a_forgotten_passphrase_only_on_request() {
-    let (_folder, ana, code) = lone_consultant();
+    let (folder, ana, code) = lone_consultant();
     let (_other_folder, _, other_code) = lone_consultant();
+    let shared = folder.path().join("shared");
+    fs::create_dir(&shared).unwrap();
+    ana.ok(&["folder", "add", shared.to_str().unwrap()]);
     let bundle = ana.export_bundle("backup.bundle");
     let protect = ["org", "protect", "passphrase"];
     assert_eq!(ana.run_with_input("four kettles on a hill\n", &protect).code, 0);
@@ -225,6 +228,10 @@ fn the_code_replaces_a_forgotten_passphrase_only_on_request() {
     let output = ana.run_with_input(&code, &restore);
     assert_eq!(output.code, 0, "{output:?}");
     assert!(ana.ok(&["answer", "S1"]).contains("after the backup"));
+    // The old key had locked the device's settings too.
+    assert!(ana.ok(&["status"]).contains("muster folder add"));
+    ana.ok(&["folder", "add", shared.to_str().unwrap()]);
+    assert!(!ana.ok(&["status"]).contains("muster folder add"));
 }
 
 #[test]

@@ -27,7 +27,10 @@ use crate::{
     },
     session::{CliSession, ReviewContext},
     shared::{
-        answer::replies::note_unclear_lines, late, network::mode::describe_left_behind, safety,
+        answer::replies::note_unclear_lines,
+        late,
+        network::mode::{describe_folder_question, describe_left_behind},
+        safety,
     },
 };
 
@@ -172,6 +175,8 @@ fn print_remarks(
     out.lines(LeftOut::of(framework, review).iter().map(LeftOut::describe))?;
     if review.state == ReviewState::Open && workspace.may(Permission::Assign(review.id)).is_ok() {
         out.lines(notes::describe_unassigned(workspace, framework, review))?;
+        // The answers that the user is waiting for may lie there.
+        out.lines(describe_folder_question(&context.synced))?;
     }
     out.lines(notes::unassigned(workspace, review))?;
     out.lines(context.sealed_note())?;

@@ -31,7 +31,7 @@ pub(super) async fn run(
     let state = match args.with {
         Protection::Passphrase => {
             node.protect(workspace, Some(files::read_new_passphrase()?)).await?;
-            "opens with this passphrase only, which can't be recovered"
+            "opens with this passphrase only. If you forget it, you need the recovery code or a new invitation"
         }
         Protection::Keychain => {
             keychain::protect(node, session.data_dir(), workspace).await.map_err(|err| {

@@ -30,6 +30,12 @@ pub(crate) fn describe_move_question(synced: &SyncedWorkspace) -> Option<String>
     synced.move_question().as_ref().map(describe_question)
 }
 
+/// Asks for the place of the team's shared folder, if this device doesn't use it yet.
+pub(crate) fn describe_folder_question(synced: &SyncedWorkspace) -> Option<String> {
+    let questions = synced.sync_questions();
+    questions.iter().find(|it| matches!(it, SyncQuestion::Folder(_))).map(describe_question)
+}
+
 /// Names the people who haven't followed the team to its new relay, with the remedies.
 pub(crate) fn describe_left_behind(synced: &SyncedWorkspace) -> Vec<String> {
     let now = clock::now();
