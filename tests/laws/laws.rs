@@ -420,10 +420,16 @@ fn no_one_is_told_what_no_one_said(now: &Round) {
         if !now.falls_short(id) && now.judgements().contains(id) {
             continue;
         }
-        let chosen = ledger.chosen(id);
+        let mut chosen = ledger.chosen(id);
+        let is_unanswered = chosen.is_empty();
+        // A decision that lasts also rests on the last answers of those who are silent now.
+        if ledger.decisions.get(id).is_some_and(|it| it.round < ledger.round) {
+            let last = ledger.last_answers.get(id).into_iter().flat_map(|it| it.values());
+            chosen.extend(last.filter_map(|it| it.level()));
+        }
         let is_within =
             chosen.iter().any(|it| *it <= level) && chosen.iter().any(|it| *it >= level);
-        assert!(chosen.is_empty() || is_within, "law 5: {finding:?}");
+        assert!(is_unanswered || is_within, "law 5: {finding:?}");
         let anchor = &ledger.framework.node(id).unwrap().anchors[&ledger.levels(id)[level].id];
         assert_eq!(finding.observation, ledger.framework.localized(anchor), "law 5");
     }
