@@ -379,7 +379,7 @@ pub(super) fn rank_sockets(sockets: impl Iterator<Item = SocketAddr>) -> Vec<Soc
 
 #[cfg(test)]
 mod tests {
-    use tokio::{io::AsyncReadExt as _, net::TcpListener, time::timeout};
+    use tokio::{io::AsyncReadExt as _, net::TcpListener, task::JoinSet, time::timeout};
 
     use super::*;
     use crate::transport::net::old_relays;
@@ -424,7 +424,8 @@ mod tests {
             let probe = timeout(limit, first_request(&new_server)).await.unwrap();
             assert!(probe.starts_with("get /ping ") && !probe.contains("old-token"), "{probe}");
         }
-        tokio::spawn(old_relays::stay_connected(endpoint, policy.old_relay_urls()));
+        let mut tasks = JoinSet::new();
+        tasks.spawn(old_relays::stay_connected(endpoint, policy.old_relay_urls()));
         let dial = timeout(limit, first_request(&old_server)).await.unwrap();
         assert!(dial.starts_with("get /relay "), "{dial}");
         assert!(dial.contains("authorization: bearer old-token\r\n"), "{dial}");
