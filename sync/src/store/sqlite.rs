@@ -41,7 +41,7 @@ pub struct SqliteStore {
     has_failed: bool,
     /// Held while the log is open, so that the file isn't replaced meanwhile.
     #[expect(dead_code, reason = "it is there to be dropped")]
-    lock_file: Option<File>,
+    lock_file: Option<file::LogLock>,
 }
 
 impl SqliteStore {

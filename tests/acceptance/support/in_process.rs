@@ -99,7 +99,7 @@ fn state(node: &NodeHandle) -> Arc<NodeState> {
 /// Returns the current snapshot of the node's only workspace.
 pub(crate) fn only_workspace(node: &NodeHandle) -> Arc<SyncedWorkspace> {
     let state = state(node);
-    assert_eq!(state.workspaces.len(), 1);
+    assert_eq!(state.workspaces.len(), 1, "{:?}", state.unopened);
     state.workspaces.values().next().cloned().unwrap()
 }
 

@@ -200,13 +200,26 @@ fn connect_immutable(path: &Path) -> Result<Connection, StoreError> {
     connect_file(Path::new(&format!("file:{}?immutable=1", escape_uri(path)?)), flags)
 }
 
-/// Takes a shared lock on the log at `path` until the returned file is dropped. It keeps a repair,
-/// which needs [`lock_exclusive`], from replacing a log in use. `None` if locking isn't possible
-/// here.
-pub(super) fn lock_shared(path: &Path) -> Result<Option<File>, StoreError> {
+/// A lock on a log, which ends when this is dropped.
+#[derive(Debug)]
+pub(super) struct LogLock(File);
+
+impl Drop for LogLock {
+    fn drop(&mut self) {
+        // Closing the file isn't enough: a child process that another thread is just starting has
+        // a copy of the descriptor, and would keep the lock until its program begins.
+        if let Err(err) = self.0.unlock() {
+            tracing::debug!(%err, "the log can't be unlocked");
+        }
+    }
+}
+
+/// Takes a shared lock on the log at `path`. It keeps a repair, which needs [`lock_exclusive`], from
+/// replacing a log in use. `None` if locking isn't possible here.
+pub(super) fn lock_shared(path: &Path) -> Result<Option<LogLock>, StoreError> {
     let Ok(file) = open_lock_file(path) else { return Ok(None) };
     match file.try_lock_shared() {
-        Ok(()) => Ok(Some(file)),
+        Ok(()) => Ok(Some(LogLock(file))),
         Err(TryLockError::WouldBlock) => Err(StoreError::Busy),
         Err(TryLockError::Error(err)) => {
             tracing::warn!(%err, "the log can't be locked");
@@ -215,15 +228,15 @@ pub(super) fn lock_shared(path: &Path) -> Result<Option<File>, StoreError> {
     }
 }
 
-/// Takes an exclusive lock on the log at `path` until the returned file is dropped.
-pub(super) fn lock_exclusive(path: &Path) -> Result<File, StoreError> {
+/// Takes an exclusive lock on the log at `path`.
+pub(super) fn lock_exclusive(path: &Path) -> Result<LogLock, StoreError> {
     let file = open_lock_file(path)?;
     match file.try_lock() {
         Err(TryLockError::WouldBlock) => Err(StoreError::Busy),
         Err(TryLockError::Error(err)) if err.kind() != io::ErrorKind::Unsupported => {
             Err(err.into())
         }
-        Ok(()) | Err(TryLockError::Error(_)) => Ok(file),
+        Ok(()) | Err(TryLockError::Error(_)) => Ok(LogLock(file)),
     }
 }
 
@@ -361,5 +374,25 @@ impl From<rusqlite::Error> for StoreError {
             }
             None => damaged("a row is not as it was written"),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_copy_of_its_descriptor_keeps_no_dropped_lock() {
+        let folder = tempfile::tempdir().unwrap();
+        let log = folder.path().join("log.sqlite");
+        let shared = lock_shared(&log).unwrap().unwrap();
+        let _copy_of_shared = shared.0.try_clone().unwrap();
+        assert!(matches!(lock_exclusive(&log), Err(StoreError::Busy)));
+        drop(shared);
+
+        let exclusive = lock_exclusive(&log).unwrap();
+        let _copy_of_exclusive = exclusive.0.try_clone().unwrap();
+        drop(exclusive);
+        assert!(lock_shared(&log).unwrap().is_some());
     }
 }
