@@ -28,7 +28,7 @@ use muster_model::{
         Assessment, Member, ReviewState,
         op::{Role, Secrecy},
     },
-    snapshot::{LaneAccess, LaneView, Review, ReviewContent, Workspace},
+    snapshot::{LaneAccess, LaneView, Review, ReviewContent, Workspace, reports::PastReports},
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
 use muster_scoring::{
@@ -251,6 +251,7 @@ pub(crate) fn workspace(framework: &Arc<Framework>, people: u16) -> Workspace {
         frameworks: BTreeMap::from([(framework.hash(), Arc::clone(framework))]),
         assessments: BTreeMap::from([(id, assessment)]),
         erased_reviews: [].into(),
+        reports: PastReports::default(),
         reviews: BTreeMap::from([(review.id, review)]),
         events: Vec::new().into(),
         warnings: Vec::new(),

@@ -10,6 +10,7 @@
       <match type="string" offset="0" value="# A ticket to join a Muster workspace"/>
       <match type="string" offset="0" value="muster3"/>
       <match type="string" offset="0" value="muster4"/>
+      <match type="string" offset="0" value="muster5"/>
     </magic>
     <glob pattern="*.muster-ticket"/>
   </mime-type>

@@ -8,6 +8,6 @@ pub(crate) mod judge;
 pub(crate) use self::change::prepare_follow_up;
 pub use self::{
     change::{ChangeFinding, DeleteFinding},
-    check::{RecordCheck, WithdrawCheck},
+    check::{CheckRelation, RecordCheck, WithdrawCheck},
     judge::{HideJudgement, MAX_JUDGEMENT_TEXT, PickQuotation, WriteJudgement},
 };

@@ -19,8 +19,10 @@ mod team;
 #[cfg(test)]
 pub(crate) mod tests;
 
+use std::sync::Arc;
+
 use muster_base::{
-    ids::NodeId,
+    ids::{AssessmentId, CheckId, NodeId},
     time::{Date, Timestamp},
 };
 use muster_scoring::{
@@ -29,7 +31,11 @@ use muster_scoring::{
 };
 
 pub use self::{caution::Caution, team::usual_due_date};
-use crate::{content::edit::Edit, rights::refusal::Refusal, snapshot::Workspace};
+use crate::{
+    content::{action::ActionPlan, check::CheckFile, edit::Edit},
+    rights::refusal::Refusal,
+    snapshot::Workspace,
+};
 
 /// Everything that an intent is judged by.
 #[derive(Debug, Clone, Copy)]
@@ -83,6 +89,10 @@ pub struct Changeset {
     /// questions.
     implied: usize,
     cautions: Vec<Caution>,
+    /// Files to store first, each with the check among `edits` that gets it.
+    files: Vec<(CheckId, CheckFile)>,
+    /// The plan that the user saw, if the edits sign it.
+    expected_plan: Option<(AssessmentId, Option<Arc<ActionPlan>>)>,
 }
 
 impl Changeset {
@@ -94,19 +104,59 @@ impl Changeset {
         let following = team::implied_edits(context, &edits);
         let implied = following.len();
         edits.extend(following);
-        Self { edits, implied, cautions: doubt.map(Caution::Clock).into_iter().collect() }
+        let cautions = doubt.map(Caution::Clock).into_iter().collect();
+        Self { edits, implied, cautions, ..Self::default() }
     }
 
     /// Creates a changeset that no intent has checked. It is for undo, which restores earlier
     /// values, and for tests.
     pub fn unchecked(edits: Vec<Edit>) -> Self {
-        Self { edits, implied: 0, cautions: Vec::new() }
+        Self { edits, ..Self::default() }
     }
 
     /// Adds cautions, the most important first.
     pub(crate) fn with_cautions(mut self, cautions: impl IntoIterator<Item = Caution>) -> Self {
         self.cautions.extend(cautions);
         self
+    }
+
+    /// Adds `files` to the check `id`, which the edits write.
+    pub(crate) fn with_files(mut self, id: CheckId, files: &[CheckFile]) -> Self {
+        self.files.extend(files.iter().map(|it| (id, it.clone())));
+        self
+    }
+
+    /// Makes the edits depend on the plan of `assessment` being as it is in `workspace`.
+    pub(crate) fn expecting_plan(
+        mut self,
+        workspace: &Workspace,
+        assessment: AssessmentId,
+    ) -> Self {
+        self.expected_plan = Some((assessment, workspace.plans.get(&assessment).cloned()));
+        self
+    }
+
+    /// Checks that `workspace` still has the plan that the edits were prepared with, if they sign
+    /// it.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::PlanMoved`].
+    pub fn check_plan(&self, workspace: &Workspace) -> Result<(), Refusal> {
+        match &self.expected_plan {
+            Some((id, plan)) if workspace.plans.get(id) != plan.as_ref() => Err(Refusal::PlanMoved),
+            Some(_) | None => Ok(()),
+        }
+    }
+
+    /// Returns whether the edits need more than to be written: files, or a look at the plan.
+    pub fn needs_snapshot(&self) -> bool {
+        !self.files.is_empty() || self.expected_plan.is_some()
+    }
+
+    /// Takes the files that have to be stored before the edits are written.
+    pub fn take_files(&mut self) -> Vec<(CheckId, CheckFile)> {
+        std::mem::take(&mut self.files)
     }
 
     /// Appends `next`, so that both are written in one transaction. Both have to be prepared from
@@ -123,6 +173,8 @@ impl Changeset {
         self.implied = implied.len();
         self.edits.extend(next.edits);
         self.edits.extend(implied);
+        self.files.extend(next.files);
+        self.expected_plan = self.expected_plan.or(next.expected_plan);
         self.with_cautions(next.cautions)
     }
 

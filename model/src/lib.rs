@@ -51,12 +51,12 @@
 //!     (score_review(&framework, &inputs), inputs)
 //! };
 //!
-//! let judgements = &Default::default();
+//! let (judgements, checks) = (&Default::default(), &Default::default());
 //! let first = review(ana, "level2".parse()?);
 //! for (person, cause) in [(ana, Cause::Answers), (ben, Cause::People)] {
 //!     let second = review(person, "level3".parse()?);
 //!     let [before, after] = [&first, &second].map(|(outcome, inputs)| {
-//!         ComparedAnswers { framework: &framework, inputs, outcome, recalculated: None, is_imported: false, judgements }
+//!         ComparedAnswers { framework: &framework, inputs, outcome, recalculated: None, is_imported: false, judgements, checks }
 //!     });
 //!     assert_eq!(Causes::new(before, after).parts[&cause], Exact::whole(1));
 //!     assert_eq!(cause.is_progress(), person == ana);

@@ -6,10 +6,10 @@ mod follow_up;
 mod tick;
 
 pub use self::{
-    change_actions::{ChangeActions, CommentOnAction},
+    change_actions::{ChangeActions, CommentOnAction, ImportActions},
     follow_up::{
-        CompleteRoutine, RequestDecision, SetInterval, WithdrawCompletion, WriteParagraph,
-        WriteSummary,
+        CompleteRoutine, RecordUpdate, RequestDecision, SetInterval, WithdrawCompletion,
+        WriteParagraph, WriteSummary,
     },
-    tick::{SetActionState, SetFindingState},
+    tick::{PostponeCheck, SetActionState, SetFindingState},
 };

@@ -28,6 +28,7 @@ pub mod naming;
 pub mod participation;
 pub mod progress;
 pub mod rating;
+pub mod reports;
 pub mod signed_result;
 pub mod signing;
 pub mod snapshot_diff;
@@ -63,6 +64,7 @@ use serde::{Deserialize, Serialize};
 use self::{
     compatibility::Compatibility,
     decisions::PastAgreement,
+    reports::PastReports,
     signed_result::Recalculation,
     signing::SignOff,
     warning::{DeviceExit, Warning},
@@ -120,6 +122,8 @@ pub struct Workspace {
     pub own_sealed_answers: BTreeSet<ReviewId>,
     /// Sign-offs by review; reviews without any are left out.
     pub sign_offs: BTreeMap<ReviewId, Lazy<SignOff>>,
+    /// The signed reports and saved updates.
+    pub reports: PastReports,
     /// The control history in its order, one line per operation.
     pub events: Arc<Vec<HistoryLine>>,
     /// Problems to show, such as forked logs, operations without effect, and refused changes.
@@ -354,15 +358,13 @@ pub struct ReviewContent {
     /// Shared decisions.
     pub dossier: DossierView,
     pub earlier: Arc<rating::EarlierJudgement>,
-    /// The plan as it was signed. Only a review that was computed for its signature has it.
-    pub signed_plan: Option<Arc<ActionPlan>>,
     /// The result of the answers that this device can read; `None` without the framework pack, or
     /// if the review needs a newer program. A finished review has the [signed one](signed_result),
     /// once all that it pins is here.
     pub result: Option<Arc<ReviewOutcome>>,
     /// Set if this version calculates anything else than was signed.
     pub recalculation: Option<Recalculation>,
-    /// Whether this is an [earlier version](Workspace::with_version) of the review.
+    /// Whether this is an version of the review that a correction has replaced.
     pub is_superseded: bool,
     /// Inputs of the score, for “what if” calculations; `None` while the framework pack is missing.
     pub inputs: Option<Arc<ScoringInputs>>,

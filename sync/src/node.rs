@@ -30,6 +30,7 @@ use std::{
 use muster_base::ids::WorkspaceId;
 use tokio::sync::{broadcast, mpsc, watch};
 
+pub use self::workspace_dir::has_older_log;
 use self::{
     actor::{Loading, NodeActor},
     command::{CommandError, NodeOptions},

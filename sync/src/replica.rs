@@ -28,7 +28,7 @@ use std::{
 
 use muster_base::{
     encoding::to_postcard,
-    ids::{DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
+    ids::{DeviceId, EditId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
     tasks::TaskRunner,
     work::Meter,
 };
@@ -174,6 +174,8 @@ struct DerivedState {
     /// The invitation that this device answers, until the control history has its keys and its
     /// submission.
     sitting: Option<Box<Sitting>>,
+    /// The number of reviews and the heads of all dossiers when it last looked for stranded checks.
+    checks_copied_at: (usize, Vec<EditId>),
     /// Number of times that the key for the free text of a sitting was replaced.
     reply_generation: u32,
     /// Whether `views` has the made-up history of `sitting`.
@@ -214,6 +216,7 @@ impl DerivedState {
             warnings: Vec::new(),
             stand_ins: BTreeMap::new(),
             sitting: None,
+            checks_copied_at: (0, Vec::new()),
             reply_generation: 0,
             is_provisional: false,
             join_requests: BTreeMap::new(),

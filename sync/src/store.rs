@@ -27,10 +27,10 @@ mod sqlite;
 
 pub use key_file::KeyProtection;
 pub use lock::FileLock;
-pub(crate) use sqlite::find_other_format;
 #[cfg(test)]
 pub(crate) use sqlite::run_sql;
 pub use sqlite::{SalvagedLog, SqliteStore, read_log_files, salvage_log};
+pub(crate) use sqlite::{find_other_format, needs_raising};
 
 /// Failure to read or write the log. Nothing was changed.
 #[derive(Debug, thiserror::Error)]

@@ -449,11 +449,10 @@ fn a_correction_is_finished_and_the_version_before_it_can_still_be_exported() {
     offline(&dana, &["review", "finish", "--yes"]);
     assert_first_version();
     assert!(dana.ok(&["--offline", "report", "-", "--full"]).contains("nine hours"));
-    // The latest version would come with today's plan, and so not as it was signed.
-    for number in ["2", "3"] {
-        let refused = dana.run(&["--offline", "report", "-", "--signed-version", number]);
-        assert!(refused.err.contains(&format!("no earlier version {number}")), "{refused:?}");
-    }
+    let second = dana.ok(&["--offline", "report", "-", "--full", "--signed-version", "2"]);
+    assert!(second.contains("nine hours"), "{second}");
+    let refused = dana.run(&["--offline", "report", "-", "--signed-version", "3"]);
+    assert!(refused.err.contains("no signed version 3"), "{refused:?}");
 }
 
 #[test]
@@ -469,5 +468,5 @@ fn the_first_start_locks_the_older_program_out_but_waits_until_it_has_quit() {
     assert_eq!(user_version(), 7);
     older_program.unlock().unwrap();
     offline(&ana, &["status"]);
-    assert_eq!(user_version(), 8);
+    assert_eq!(user_version(), 9);
 }

@@ -1,8 +1,10 @@
 //! Targets, actions and their follow-up.
 
 mod actions;
+mod checks;
 mod findings;
 mod follow_up;
+mod owners;
 mod planning;
 mod rival_edits;
 mod targets;

@@ -9,6 +9,7 @@ mod judgements;
 mod report_templates;
 pub(crate) mod reports;
 mod sign_off;
+mod signed_reports;
 pub(crate) mod successive_reviews;
 mod typesetting;
 mod worst_first;

@@ -288,7 +288,7 @@ def verify_sign_off(workspace, review, state, device, note, proof):
 def open_bundle(bundle, identity):
     """Returns the workspace, the records, and the buckets and short ids that the signed receipt lists."""
     version = bundle[12]
-    require(bundle[:12] == b"MUSTERBUNDLE" and version in (4, 5), "this is no bundle of format 3 or 4")
+    require(bundle[:12] == b"MUSTERBUNDLE" and version in (4, 5, 6), "this is no bundle of format 3, 4 or 5")
     outer = Postcard(bundle[13:])
     workspace, *_ = outer.bytes(), outer.uint(), outer.uint(), outer.optional(outer.bytes), outer.uint()
     cover = bundle[13 : 13 + outer.tell()]

@@ -50,10 +50,10 @@ fn describe(workspace: &Workspace, review: &Review) -> [String; 6] {
     let findings = Brief::new(workspace, review).map(|it| it.findings).into_iter().flatten();
     let findings: Vec<_> =
         findings.map(|it| (it.number, it.title, it.severity, it.state)).collect();
-    let checks = workspace
-        .latest_checks(review.assessment)
-        .into_iter()
-        .map(|(id, it)| (id, it.check.level, it.check.date, it.check.seen));
+    let log = workspace.check_log(review.assessment);
+    let checks = log
+        .all()
+        .map(|it| (&it.question, &it.check.level, it.check.date, &it.check.seen, it.state));
     let decisions = review.dossier.agreed.iter().map(|(id, all)| {
         let (agreed, by, at) = &all[0];
         (id, &agreed.value, by.map(name), at, review.changed_since_agreement(id, agreed).len())

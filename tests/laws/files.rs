@@ -18,7 +18,10 @@ use muster_core::{
         money::format_money,
     },
 };
-use muster_model::{content::finding::FindingState, snapshot::Workspace};
+use muster_model::{
+    content::finding::FindingState,
+    snapshot::{Workspace, reports::ReportVersion},
+};
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource, make_report};
 use muster_scoring::answer::judgement::Severity;
 use serde_json::{Value, json};
@@ -65,7 +68,12 @@ pub(crate) fn the_first_version_never_ages(workspace: &Workspace, review: Review
     for kind in [ReportKind::Page, ReportKind::Record] {
         let [sooner, later] = ["2060-01-01", "2070-07-01"].map(|day| {
             let today = day.parse().unwrap();
-            let options = ReportOptions { kind, today, version: Some(1), ..Default::default() };
+            let options = ReportOptions {
+                kind,
+                today,
+                version: Some(ReportVersion::Signed(1)),
+                ..Default::default()
+            };
             read_file(workspace, review, &options)
         });
         assert_eq!(sooner, later, "law 7");
@@ -97,6 +105,8 @@ impl Files {
                 kind,
                 today,
                 language: Locale::English,
+                // The ledger has today's list.
+                version: (kind != ReportKind::Record).then_some(ReportVersion::Today),
                 ..ReportOptions::default()
             };
             read_file(workspace, review, &options)

@@ -32,7 +32,7 @@ pub(crate) fn no_finding_changes_without_a_click(list: &FindingList<'_>, ledger:
 }
 
 pub(crate) fn a_check_is_listed_at_once(list: &FindingList<'_>, ledger: &Ledger) {
-    let shown: Vec<_> = list.checks.values().map(|it| &it.check).collect();
+    let shown: Vec<_> = list.checks.all_lowest().map(|it| &it.check).collect();
     assert_eq!(
         shown,
         ledger.latest_checks.values().map(|it| &it.value).collect::<Vec<_>>(),

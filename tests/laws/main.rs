@@ -8,18 +8,22 @@
 //! 6. Too few answers give no tier.
 //! 7. Signed stays, and every output of a correction says that it is one.
 //! 8. No deliverable says who answered what.
-//! 9. The plan remembers, and has one total.
+//! 9. The plan remembers, and has one total. “Was” is a figure that was signed or sent.
 //! 10. No finding changes its state without a click, and no state of a finding changes a rating.
 //! 11. The worst is on the page.
 //! 12. A lower rating never gives a better page.
 //! 13. No judgement of the lead or missing answer is a strength or progress.
+//! 15. Nothing done after a signature changes the signed report. An output that differs from it says
+//!     that it is an update.
+//! 16. No check is lost or borrowed.
 //!
 //! Law 14, that no answer is recorded unless its person gave or confirmed it, is in
 //! `acceptance/intake/confirmed_answers.rs`.
 //!
 //! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws
 //! compare the outputs with that ledger. Of the product they trust only the scoring, which
-//! `tests/conformance` checks, and the number of a finding. `climb` plays teams that follow
+//! `tests/conformance` checks, and the number of a finding. `record` plays two facilitators who are
+//! often offline, for laws 9, 15 and 16. `climb` plays teams that follow
 //! Muster's advice, and `steps` teams that follow its next step. `delivery` holds the promise to
 //! deliver answers against routes that fail and return.
 //!
@@ -40,6 +44,7 @@ mod list;
 mod page;
 mod paper;
 mod rating_model;
+mod record;
 mod series;
 mod statements;
 mod steps;
@@ -84,27 +89,43 @@ fn packs() -> Vec<Arc<Framework>> {
     all
 }
 
-#[test]
-fn the_laws_hold_for_random_series_of_reviews() {
+/// Plays the series that the settings ask for. Returns the kinds of steps that occurred, if it is a
+/// full run.
+fn play_all(play: fn(usize, Arc<Framework>) -> BTreeSet<String>) -> Option<BTreeSet<String>> {
     let packs = &packs();
     let first = setting("MUSTER_SEED").unwrap_or(0);
     let count = setting("MUSTER_SERIES").unwrap_or(shipped_frameworks().len() + 1);
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
-    let play = |thread: usize| {
+    let play_share = |thread: usize| {
         move || {
             let seeds = (first + thread..first + count).step_by(threads);
             let outcomes = seeds.map(|seed| {
                 let pack = &packs[seed % packs.len()];
-                catch_unwind(AssertUnwindSafe(|| Series::new(seed, Arc::clone(pack)).play()))
+                catch_unwind(AssertUnwindSafe(|| play(seed, Arc::clone(pack))))
                     .unwrap_or_else(|_| panic!("MUSTER_SEED={seed}, with {}", pack.pack().id))
             });
             outcomes.collect::<Vec<_>>()
         }
     };
-    let outcomes = run_in_parallel((0..threads).map(play)).into_iter().flatten();
+    let outcomes = run_in_parallel((0..threads).map(play_share)).into_iter().flatten();
     let kinds: BTreeSet<String> = outcomes.flatten().collect();
+    (count >= FULL_RUN).then_some(kinds)
+}
+
+#[test]
+fn the_laws_hold_for_random_series_of_reviews() {
+    let kinds = play_all(|seed, pack| Series::new(seed, pack).play());
     assert!(
-        count < FULL_RUN || kinds.len() == statements::KINDS + series::STEPS,
+        kinds.as_ref().is_none_or(|it| it.len() == statements::KINDS + series::STEPS),
+        "only these occurred: {kinds:?}"
+    );
+}
+
+#[test]
+fn signed_reports_and_checks_survive_two_facilitators_offline() {
+    let kinds = play_all(record::play);
+    assert!(
+        kinds.as_ref().is_none_or(|it| it.len() == record::STEPS),
         "only these occurred: {kinds:?}"
     );
 }

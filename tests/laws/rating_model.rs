@@ -10,18 +10,14 @@ use muster_base::{
     ids::{MemberId, NodeId, OptionId},
 };
 use muster_model::{
-    content::{
-        agreement::Agreement,
-        check::{CheckStage, SeriesCheck},
-    },
+    content::agreement::Agreement,
     control::op::Secrecy,
     snapshot::{Review, rating::EarlierJudgement},
 };
 use muster_scoring::{
     answer::{
         Answer, AnswerValue,
-        judgement::{Check, CheckMethod, Decision, JudgementKey, JudgementValue},
-        setting::{AuthoredSetting, EffectiveSetting},
+        judgement::{Check, CheckMethod, Decision},
     },
     framework::Framework,
     score::{QuestionValue, ScoringInputs, score_review},
@@ -151,12 +147,8 @@ impl RealRule {
         Self { framework, empty, question: "keys".parse().unwrap(), rng: SeededRng::new(0) }
     }
 
-    fn add_check(
-        &mut self,
-        earlier: &mut EarlierJudgement,
-        level: usize,
-        stage: CheckStage,
-    ) -> Check {
+    /// Adds a retest to `earlier`, as the check that later reviews begin with.
+    fn add_check(&mut self, earlier: &mut EarlierJudgement, level: usize) -> Check {
         let check = Check {
             level: option(level),
             method: CheckMethod::Tested,
@@ -165,8 +157,7 @@ impl RealRule {
             by: MemberId::from_bytes([9; 16]),
             evidence: Vec::new(),
         };
-        let stored = SeriesCheck { check: check.clone(), review: self.empty.id, stage };
-        earlier.checks.insert(self.question.clone(), stored);
+        earlier.checks.insert(self.question.clone(), check.clone());
         check
     }
 
@@ -205,11 +196,8 @@ impl RealRule {
             review.dossier.agreed.insert(question.clone(), vec![(agreement, None, NOW)]);
         }
         if let Some(level) = new.check {
-            let check = self.add_check(&mut after, level, CheckStage::During);
-            let now =
-                AuthoredSetting { value: Some(JudgementValue::Check(check)), by: None, at: NOW };
-            let setting = EffectiveSetting { now, conflicting_values: Vec::new(), since: None };
-            review.settings.judgement.insert(JudgementKey::Check(question.clone()), setting);
+            let check = self.add_check(&mut after, level);
+            Arc::make_mut(&mut review.earlier).new_checks.insert(question.clone(), Some(check));
         }
         review.apply_judgement(&self.framework, &mut inputs);
         let outcome = score_review(&self.framework, &inputs);
@@ -242,7 +230,7 @@ fn compare_rules(rule: &str, middle: Combine) -> usize {
         };
         for level in CHOICES.into_iter().flatten() {
             let mut stored = EarlierJudgement::clone(&earlier);
-            real.add_check(&mut stored, level, CheckStage::After);
+            real.add_check(&mut stored, level);
             reach(Signed { check: Some(level), rating: Some(level), ..before }, stored);
         }
         for number in 0..if tries_all { ALL_REVIEWS } else { SAMPLE } {

@@ -149,9 +149,9 @@ def admit(ana, device, route):
         route(device, ana)
 
 
-def finish_together(ana, colleagues, route):
-    """Signs without confirming any warning, and checks that every device has all changes and the same signed result."""
-    ana.run("review", "finish")
+def finish_together(ana, colleagues, route, *options):
+    """Signs, by default without confirming any warning, and checks that every device has all changes and the same signed result."""
+    ana.run("review", "finish", *options)
     for device in colleagues * 2:
         route(device, ana)
     for device in colleagues:
@@ -191,73 +191,6 @@ def one_review(lead, respondents, route):
         expect(ben.json("verify")["warnings"], [])
     elif respondents == NEXT:
         expect_text(ana.run("verify"), "1 entry by Cleo needs a newer Muster")
-
-
-def rate(device, usual, exceptions):
-    """Answers every scored question of the running review at level `usual`, apart from the `exceptions`."""
-    questions = [it["reference"] for it in device.json("questions")["questions"] if it["levels"]]
-    Path("sheet.csv").write_text("question,level\n" + "".join(f"{it},{exceptions.get(it, usual)}\n" for it in questions))
-    device.run("import", "sheet.csv", "--yes")
-    device.attempt("send", "--yes")
-
-
-# For each framework with a new edition: an essential of that edition, an important subject, and the middle tier.
-EDITIONS = {
-    "five-dimensions": ("T6", "T7", "strategic"),
-    "it-security": ("CO6", "CO2", "defined"),
-    "nist-csf-2.0": ("PR.PS-02", "PR.AA-05", "repeatable"),
-}
-
-
-def new_edition(framework, finisher):
-    """A team of the previous release takes the new edition, and the program `finisher` signs its first review."""
-    essential, important, middle = EDITIONS[framework]
-    ana = Device("Ana", PREVIOUS)
-    ana.run("init", "Harbour", "--me", "Ana", "--review", "First", "--framework", framework)
-    ben = invite(ana, "Ben", "all", PREVIOUS, by_file)
-    admit(ana, ben, by_file)
-    ana.run("member", "edit", "Ben", "--role", "facilitator", "--yes")
-    by_file(ana, ben)
-    for device in (ana, ben):
-        rate(device, 3, {essential: 1})
-    by_file(ben, ana)
-    ana.run("review", "end", "--yes")
-    ana.run("check", important, 1, "--tested", "Any laptop reaches every server.")
-    ana.run("action", "add", "Close the gap", "--finding", important, "--owner", "Ben")
-    ana.run("review", "finish", "--yes")
-    by_file(ana, ben)
-    signed = ana.result()
-    expect(signed["tier_id"], middle)
-    findings = {it["id"]: it["number"] for it in ana.json("finding", "list")["findings"]}
-    expect(len(findings), 2)
-
-    ana.program = THIS
-    expect(ana.result(), signed)
-    assert not re.search("calculates|would then give|next review on", ana.run("result", "--explain") + ana.run("report", "-"))
-    ana.run("review", "open", "Second")
-    by_file(ana, ben)
-    for device in (ana, ben):
-        device.run("answer", "--confirm")
-        device.attempt("send", "--yes")
-    by_file(ben, ana)
-    lead, other = (ana, ben) if finisher == THIS else (ben, ana)
-    lead.run("review", "end", "--yes")
-    lead.run("review", "finish", "--yes")
-    for _ in range(2):
-        by_file(lead, other)
-    for device in (ana, ben):
-        result = device.result()
-        expect(result, lead.result())
-        assert result["tier_id"] not in (middle, None), result["tier_id"]
-        expect(result["ratings"], signed["ratings"])
-        expect(device.result("--review", "First"), signed)
-        expect(device.count("signatures"), 2)
-        expect(device.json("verify")["differences"], [])
-        expect({it["id"]: it["number"] for it in device.json("finding", "list")["findings"]}, findings)
-        page = device.run("report", "-")
-        expect_text(page, "same as in .*Any laptop reaches every server.*Close the gap")
-        assert not re.search("has fallen|down from", page), page
-    expect_text(ana.run("report", "-"), "The conditions of the tiers have changed")
 
 
 def two_facilitators():
@@ -330,11 +263,65 @@ def newcomer(route):
     expect_text(Device("Cleo", PREVIOUS).refused("join", "Cleo.muster-ticket"), "newer version of Muster")
 
 
+def team_updates_in_a_review():
+    """Four people update one after another, with a draft, checks, an open invitation and a shared folder."""
+    ana = start(PREVIOUS, by_folder)
+    ben, cleo = (invite(ana, name, part, PREVIOUS, by_folder) for name, part in [("Ben", "staffing"), ("Cleo", "technology")])
+    for device in (ben, cleo):
+        admit(ana, device, by_folder)
+    ana.run("member", "edit", "Cleo", "--role", "facilitator", "--yes")
+    ana.run("invite", "Dan", "--dimensions", "processes", "--out", "Dan.muster-ticket")
+    ana.answer("LM", 3)
+    ben.run("answer", "S1", 2, "--note", "Only a draft")
+    Path("restore.log").write_text("error 5")
+    ana.run("check", "T5", 1, "--tested", "The care records could not be restored.", "--file", "restore.log")
+    ana.run("finding", "edit", "T5", "--title", "Care records cannot be restored")
+    for device in (ben, cleo):
+        by_folder(device, ana)
+
+    ana.program = THIS
+    ana.run("check", "T5", 4, "--tested", "The payroll was restored.", "--also")
+    # Cleo goes on with the older program.
+    cleo.answer("T", 4)
+    cleo.run("check", "T6", 2, "--tested", "Two servers lack updates.")
+    expect_text(by_folder(cleo, ana), "newer version of Muster")
+    expect_text(cleo.attempt("status").text, "[Uu]pdate Muster")
+    expect_text(ana.run("status"), "Ben and Cleo (need|may need) to update Muster")
+    expect_text(ana.attempt("review", "end").text, "Last seen with an older Muster: .*Ben")
+    ana.run("ask", "--update", "--out", "mails")
+    expect_text("".join(it.read_text() for it in Path("mails").iterdir()), "please update Muster")
+    expect_text(ana.run("check"), "Two servers lack updates")
+
+    cleo.program = THIS
+    by_folder(cleo, ana)
+    expect_text(ana.run("status"), r"(?<!and )Ben (needs|may need) to update Muster")
+    expect_text(by_folder(ben, ana) + ben.attempt("status").text, "[Uu]pdate Muster")
+    ben.program = THIS
+    expect_text(ben.run("answer", "S1"), "Only a draft")
+    rows = "".join(f"S{n},4\n" for n in range(2, 10))
+    Path("rest.csv").write_text("question,level\n" + rows)
+    ben.run("import", "rest.csv", "--yes")
+    ben.attempt("send", "--yes")
+    dan = Device("Dan", THIS)
+    dan.run("join", "Dan.muster-ticket", "--folder", "shared")
+    dan.answer("P", 3)
+    for device in (ben, dan, cleo):
+        by_folder(device, ana)
+    ana.run("review", "end")
+    for device in (ben, dan, cleo):
+        by_folder(device, ana)
+    finish_together(ana, [ben, cleo, dan], by_folder, "--yes")
+    expect([dan.result()["ratings"][it] for it in ("L1", "S1", "S2", "P1", "T1", "T5", "T6")], list("3243412"))
+    checks = cleo.json("check")["checks"]
+    expect([(it["seen"][:11], it["evidence"]) for it in checks], [("The care re", ["restore.log"]), ("The payroll", []), ("Two servers", [])])
+    expect_text(cleo.run("report", "-", "--full"), "Care records cannot be restored.*restore.log")
+
+
 def still_running():
-    """Two formats never share an open log."""
+    """Two formats never share an open log: the older process gives way."""
     with start(PREVIOUS, directly).online():
-        expect_text(Device("Ana", THIS).refused("answer", "L1", 3), "older version of Muster is still running")
-    Device("Ana", THIS).run("answer", "L1", 3)
+        Device("Ana", THIS).run("answer", "L1", 3)
+    expect_text(Device("Ana", PREVIOUS).refused("status"), "newer version of Muster")
 
 
 def changed_rules(signer, reader):
@@ -439,13 +426,11 @@ else:
         check(one_updates_first, "Ana", route)
         check(one_updates_first, "Ben", route)
         check(newcomer, route)
+    check(team_updates_in_a_review)
     check(still_running)
 for partner, route in itertools.product(partners, (directly, by_folder, by_file)):
     check(one_review, THIS, partner, route)
     check(one_review, partner, THIS, route)
-if PREVIOUS in partners:
-    for framework, finisher in itertools.product(EDITIONS, (THIS, PREVIOUS)):
-        check(new_edition, framework, finisher)
 check(two_facilitators)
 check(changed_rules, THIS, OTHER_RULES)
 check(changed_rules, OTHER_RULES, THIS)

@@ -24,12 +24,15 @@ use muster_model::{
         op::{DeviceCard, Role, Secrecy},
     },
     intent::Changeset,
-    snapshot::{LaneAccess, LaneView, Review, ReviewContent, Workspace, visible::Visible},
+    snapshot::{
+        LaneAccess, LaneView, Review, ReviewContent, Workspace, reports::PastReports,
+        visible::Visible,
+    },
 };
 use muster_report::{
     actions::{SavePlan, make_plan_file},
     make_report,
-    share::ShareReport,
+    share::{ReportWritten, ShareReport},
 };
 use muster_scoring::answer::{AnswerState, AnswerVersion};
 use muster_sync::{
@@ -173,7 +176,7 @@ impl FakeNodeState {
             || self.answer(|_, Run(it): Run<ShareReport>| {
                 let report = make_report(it.source(), &it.options, it.format).unwrap();
                 std::fs::write(it.file.as_ref().unwrap(), &report.bytes).unwrap();
-                (report, false)
+                ReportWritten { report, has_template: false, version: None, unrecorded: None }
             })
             || self.answer(|node, Run(it): Run<SavePlan>| {
                 let plan =
@@ -392,6 +395,7 @@ pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
         frameworks: BTreeMap::new(),
         assessments: BTreeMap::new(),
         erased_reviews: [].into(),
+        reports: PastReports::default(),
         settings: BTreeMap::new(),
         plans: BTreeMap::new(),
         reviews: BTreeMap::new(),

@@ -55,7 +55,7 @@ pub(crate) enum DataCommand {
     Sync(sync::Args),
     Discuss(discuss::Args),
     Agree(agree::Args),
-    Check(check::Args),
+    Check(Box<check::Args>),
     Result(result::Args),
     Report(report::Args),
     Import(import::Args),
@@ -73,7 +73,7 @@ pub(crate) enum DataCommand {
     Member(member::Command),
     /// List, edit and resolve findings
     #[command(subcommand)]
-    Finding(finding::Command),
+    Finding(Box<finding::Command>),
     /// Plan actions, each with an owner, a due date and a cost
     #[command(subcommand)]
     Action(action::Command),
@@ -219,7 +219,7 @@ impl DataCommand {
             Self::Sync(args) => sync::run(args, session, out).await,
             Self::Discuss(args) => discuss::run(args, session, out).await,
             Self::Agree(args) => agree::run(args, session, out).await,
-            Self::Check(args) => check::run(args, session, out).await,
+            Self::Check(args) => check::run(*args, session, out).await,
             Self::Result(args) => result::run(&args, session, out),
             Self::Report(args) => report::run(args, session, out).await,
             Self::Import(args) => import::run(args, session, out).await,

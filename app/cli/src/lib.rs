@@ -258,8 +258,10 @@ async fn run_data_command(
     globals: &GlobalOptions,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let _turn =
-        if command.needs_turn() { Some(Turn::for_foreground(&globals.data_dir()?)) } else { None };
+    let data_dir = globals.data_dir()?;
+    // An older `serve` has to close its logs before they get this format.
+    let needs_turn = command.needs_turn() || muster_sync::node::has_older_log(&data_dir);
+    let _turn = needs_turn.then(|| Turn::for_foreground(&data_dir));
     let workspaces = command.workspaces_to_open(globals.workspace.as_deref());
     let session = CliSession::open(globals, command.network_need(), workspaces).await?;
     let mut result = run_in_session(command, &session, out).await;

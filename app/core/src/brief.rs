@@ -8,6 +8,7 @@
 
 mod calculation;
 mod change;
+mod checks;
 mod context;
 mod dimension;
 mod edition;
@@ -49,15 +50,13 @@ use crate::text::{i18n::tr, labels::join_filled};
 pub use self::{
     calculation::{Calculation, Figure, RungRules, TierCondition, TierRules, holds_label},
     change::{MovedSubject, TrendPoint, cause_label},
+    checks::{BriefCheck, cited_checks, listed_checks, method_label},
     context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
     dimension::{
         DimensionRatings, PublishedFigures, QuestionRating, Spread, finding_about,
         is_source_of_findings, notes_on, own_dimension,
     },
-    examination::{
-        BriefCheck, Essential, describe_check_reason, describe_standing_judgement, listed_checks,
-        method_label,
-    },
+    examination::{Essential, describe_check_reason, describe_standing_judgement},
     explanation::{ChecklistItem, Explanation, Step, UnratedQuestion, missing_ratings},
     findings::{GapAdvice, Strength, describe_done_actions},
     fix_title::suggest_fix,
@@ -222,7 +221,7 @@ impl Brief {
     /// Builds the brief for those who work with the result: with today's targets.
     pub fn current(workspace: &Workspace, review: &Review) -> Option<Self> {
         let list = workspace.findings(review);
-        let mut findings = describe_findings(workspace, &list, Some(review));
+        let mut findings = describe_findings(workspace, &list, &list.findings, Some(review));
         findings.retain(|it| !it.is_past);
         let plan = list.plan;
         let renamed = workspace.with_names_of(review);

@@ -5,10 +5,10 @@
 //!
 //! | Stage | Steps |
 //! |---|---|
-//! | Always | merge a review that was started twice; decide on people, late answers, unclear lines and conflicts |
+//! | Always | merge a review that was started twice; decide on people, late answers, unclear lines and conflicts; confirm work that was reported done |
 //! | Starting | open a review, add people, ask |
 //! | Collecting | answer and send, interview, remind once, wait, end collecting |
-//! | Deciding | rate, discuss, finish, sign |
+//! | Deciding | rate, discuss, give owners, finish, sign |
 //! | Afterwards | start the next review, give owners, tell everyone, ask for status, share |
 //!
 //! **Invariant:** the user may take the step, and it never passes answers that wait on this device.
@@ -19,7 +19,7 @@ pub mod notification;
 mod words;
 
 use muster_base::{
-    ids::{ActionId, InviteId, MemberId, NodeId, ReviewId, WorkspaceId},
+    ids::{ActionId, InviteId, MemberId, Name, NodeId, ReviewId, WorkspaceId},
     time::{Date, Timestamp},
 };
 use muster_model::{
@@ -39,7 +39,7 @@ use muster_sync::node::state::SyncedWorkspace;
 use muster_system::{background::BackgroundState, local_time};
 
 use crate::{
-    brief::{UnratedQuestion, missing_ratings},
+    brief::{BriefFinding, UnratedQuestion, missing_ratings},
     collect::{
         contact::ContactStatus,
         delivery::{self, EmailOffer},
@@ -52,7 +52,6 @@ use crate::{
     plan::{
         PlanFinding, PlanView,
         dates::{DatedItem, join_parts, own_dates},
-        owners::{has_left, suggest_owners},
         sites, telling,
     },
     text::{day::format_month, i18n::tr},
@@ -78,6 +77,12 @@ pub enum NextStep {
     /// Reads this number of unclear lines.
     CheckReplies(usize),
     ResolveConflicts,
+    /// Fixes a finding whose work was reported done, or says that it isn't checked yet.
+    ConfirmDone {
+        finding: Name,
+        number: usize,
+        title: String,
+    },
     /// Takes the answers of a review that was started twice into the one that stays.
     Merge(MergeReviews),
     OpenFirstReview,
@@ -120,6 +125,7 @@ pub enum NextStep {
     Discuss(usize),
     Finish,
     Sign,
+    /// Before Finish it can be skipped.
     GiveOwners,
     Tell,
     /// Asks the owners for the status of their work, beginning with this overdue action.
@@ -197,7 +203,7 @@ impl NextStep {
             | Self::EndCollecting { .. } => Screen::Collect,
             Self::ResolveConflicts => Screen::Conflicts,
             Self::Discuss(_) => Screen::Discuss,
-            Self::AskStatus(_) => Screen::Plan,
+            Self::AskStatus(_) | Self::ConfirmDone { .. } => Screen::Plan,
             // After a review, people look for the tier first. Result shows the findings too, and
             // leads on to Plan.
             Self::Rate { .. }
@@ -354,7 +360,7 @@ impl Site<'_> {
     }
 
     fn step_of_facilitator(&self) -> NextStep {
-        if let Some(step) = self.find_waiting() {
+        if let Some(step) = self.find_waiting().or_else(|| self.find_reported_work()) {
             return step;
         }
         let roll =
@@ -401,6 +407,21 @@ impl Site<'_> {
             conflicts.iter().any(|it| it.review == review.id && self.may(it.permission()))
                 || workspace.rival_edits().iter().any(|it| it.assessment == review.assessment);
         has_conflict.then_some(NextStep::ResolveConflicts)
+    }
+
+    /// Returns the look at the worst finding whose work was reported done.
+    fn find_reported_work(&self) -> Option<NextStep> {
+        let Self { workspace, review, .. } = *self;
+        let stored = workspace.plans.get(&workspace.planned_in(review))?;
+        let is_newest = workspace.newest_review(review).id == review.id;
+        if !is_newest || !self.may(Permission::ChangePlan) || !stored.work().any(Action::is_closed)
+        {
+            return None;
+        }
+        let rows = PlanView::new(workspace, review, self.today).findings;
+        let BriefFinding { id, number, title, .. } =
+            rows.into_iter().find(|it| it.awaits_check)?.finding;
+        Some(NextStep::ConfirmDone { finding: id, number, title })
     }
 
     fn while_collecting(&self, roll: &Roll<'_>) -> NextStep {
@@ -578,7 +599,9 @@ impl Site<'_> {
             return NextStep::AddPeople;
         }
         if self.may(Permission::CloseReview(review.id)) {
-            NextStep::Finish
+            let lacks_owners = !review.is_being_corrected()
+                && self.lacks_owners(&PlanView::new(workspace, review, self.today), |_| true);
+            if lacks_owners { NextStep::GiveOwners } else { NextStep::Finish }
         } else if workspace.is_first_estimate(review) {
             NextStep::Share
         } else {
@@ -597,18 +620,16 @@ impl Site<'_> {
             return NextStep::StartNextReview;
         }
         let plan = PlanView::new(workspace, review, self.today);
-        let work = telling::open_work(workspace, &plan);
-        let is_orphaned = work.iter().flat_map(|it| &it.owner).any(|it| has_left(workspace, it));
-        let has_people_to_tell = self.has_people_to_tell(&work);
-        // A user who has shared the result without owners doesn't want any. But an email would
-        // leave the suggested ones out.
-        let wants_owners = !self.is_shared() || has_people_to_tell;
-        if (is_orphaned || wants_owners && self.lacks_owners(&plan))
-            && self.may(Permission::ChangePlan)
-        {
+        // A user who has signed a finding without an owner doesn't want one.
+        let is_new = |row: &PlanFinding| {
+            let since = row.listed.change.as_ref().map_or(&row.listed.opened, |it| &it.occasion);
+            row.finding.is_proposed || (since.review == review.id && since.is_after_review)
+        };
+        if self.lacks_owners(&plan, is_new) {
             return NextStep::GiveOwners;
         }
-        if has_people_to_tell {
+        let work = telling::open_work(workspace, &plan);
+        if self.has_people_to_tell(&work) {
             return NextStep::Tell;
         }
         match work.iter().find(|it| self.needs_status(it)) {
@@ -621,16 +642,15 @@ impl Site<'_> {
         self.situation.synced.sync.handouts.shared_reviews.contains(&self.review.id)
     }
 
-    /// Returns whether a team's open findings need owners: none has one, or Muster can suggest one
-    /// that is missing.
-    fn lacks_owners(&self, plan: &PlanView) -> bool {
-        if self.workspace.is_alone() {
-            return false;
-        }
-        let work: Vec<_> =
-            plan.findings_in(FindingState::Open).flat_map(PlanFinding::work).collect();
-        let has_none = !work.is_empty() && work.iter().all(|it| it.owner.is_none());
-        has_none || suggest_owners(self.workspace, plan).iter().any(|it| it.owner.is_some())
+    /// Returns whether the owner of open work has left, or a team's open finding that `needs_one`
+    /// has none.
+    fn lacks_owners(&self, plan: &PlanView, needs_one: impl Fn(&PlanFinding) -> bool) -> bool {
+        let is_unowned =
+            |row: &&PlanFinding| !row.is_reported_done() && row.work().all(|it| it.owner.is_none());
+        let mut unowned = plan.findings_in(FindingState::Open).filter(is_unowned);
+        let lacks_one = plan.actions().any(|it| it.former_owner.is_some())
+            || (!self.workspace.is_alone() && unowned.any(needs_one));
+        lacks_one && self.may(Permission::ChangePlan)
     }
 
     fn has_people_to_tell(&self, work: &[&Action]) -> bool {

@@ -10,6 +10,7 @@ pub mod dates;
 mod finding;
 pub mod history;
 pub mod owners;
+mod revisions;
 mod routines;
 pub mod sites;
 pub mod telling;
@@ -25,7 +26,7 @@ use muster_model::{
     content::{
         action::{
             Action, ActionAssignee, ActionEntry, ActionOrigin, ActionPlan, ActionState,
-            DecisionRequest,
+            DecisionRequest, FollowUpValue,
         },
         finding::{FindingEntry, FindingState},
     },
@@ -38,6 +39,7 @@ use serde::{Serialize, Serializer};
 
 pub use self::{
     finding::PlanFinding,
+    revisions::WithdrawnFinding,
     routines::{FigureText, PlanRoutine, RoutineRun, RoutineTest},
 };
 use crate::{
@@ -63,10 +65,12 @@ pub struct PlanView {
     pub review: Option<ReviewId>,
     /// By state, and then the worst first.
     pub findings: Vec<PlanFinding>,
+    /// The findings of the last signed report that were deleted since.
+    pub withdrawn: Vec<WithdrawnFinding>,
     /// The subjects that fall short, with or without a finding, the worst first.
     #[serde(skip)]
     pub shortfalls: Vec<Shortfall>,
-    /// The latest checks that failed, with or without a finding, each with the severity of its gap.
+    /// The checks that count and failed, with or without a finding, each with the severity of its gap.
     #[serde(skip)]
     pub checked_gaps: BTreeMap<NodeId, (Check, Severity)>,
     /// Actions that belong to no finding.
@@ -141,8 +145,10 @@ pub struct PlanAction {
     /// Title of `node`; may be empty.
     pub about: String,
     pub owner: Option<ActionAssignee>,
-    /// Empty if it has no owner.
+    /// Empty if it has no owner, or is open and its owner has left.
     pub owner_name: String,
+    /// The name of that owner.
+    pub former_owner: Option<String>,
     pub due: Option<Date>,
     pub cost: Option<Money>,
     /// The date that was first planned, if it has changed.
@@ -157,6 +163,26 @@ pub struct PlanAction {
     pub change_times: Vec<Timestamp>,
     /// Day on which the owner was last asked for the status.
     pub asked: Option<Date>,
+    /// Only members read it.
+    pub comment: Option<LatestComment>,
+}
+
+/// The last comment on an action.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct LatestComment {
+    /// Name of its author.
+    pub by: String,
+    pub at: Timestamp,
+    pub text: String,
+}
+
+impl LatestComment {
+    /// Returns its author, day and text on one line.
+    pub fn describe(&self, today: Date) -> String {
+        let day = format_near_day(local_time::local_day(self.at), today);
+        let text = self.text.split_whitespace().collect::<Vec<_>>().join(" ");
+        tr!("plan-latest-comment", name = &self.by, day = day, text = text)
+    }
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde hands out references")]
@@ -195,32 +221,39 @@ impl PlanView {
     pub fn new(workspace: &Workspace, review: &Review, today: Date) -> Self {
         let list = workspace.findings(review);
         let rated = workspace.rated_review(review);
-        let described = list.findings.iter().zip(describe_findings(workspace, &list, rated));
+        let described =
+            list.findings.iter().zip(describe_findings(workspace, &list, &list.findings, rated));
         let rows = described
             .map(|(listed, words)| PlanFinding::new(workspace, &list, listed, words, today));
-        let (earlier_findings, findings) = rows.partition(|it| it.finding.is_past);
+        let (earlier_findings, mut findings): (_, Vec<_>) = rows.partition(|it| it.finding.is_past);
+        let withdrawn = revisions::compare_with_signed(workspace, &list, rated, &mut findings);
         let mut others = list.plan.actions_as_added();
         others.retain(|action| list.finding_of(action).is_none_or(|it| !it.has_in_row(action)));
         let others =
             others.into_iter().map(|it| PlanAction::new(workspace, list.newest, it, today));
-        let before = rated.and_then(|it| workspace.previous_result(it));
+        let before = rated.and_then(|it| workspace.result_before(it));
         // Work without a closing day counts as earlier, because nobody said that it is recent.
         let (earlier_actions, other_actions) = others.partition(|action| {
-            action.status.is_closed() && action.status.closed_on() < before.map(|it| it.as_of)
+            action.status.is_closed() && action.status.closed_on() < before.map(|it| it.day)
         });
-        let since = before.filter(|it| !it.is_imported()).or(rated);
+        let since = match before.map(|it| (it, workspace.reviews.get(&it.id))) {
+            Some((removed, None)) => Some((removed.id, removed.day)),
+            Some((_, Some(it))) if !it.is_imported() => Some((it.id, local_time::judged_on(it))),
+            Some(_) | None => rated.map(|it| (it.id, local_time::judged_on(it))),
+        };
         Self {
             day: today,
             assessment: list.assessment,
             review: rated.map(|it| it.id),
             findings,
+            withdrawn,
             shortfalls: list.shortfalls.clone(),
             checked_gaps: list.checked_gaps(),
             other_actions,
             earlier_findings,
             earlier_actions,
-            since: since.map(local_time::judged_on),
-            since_review: since.map(|it| it.id),
+            since: since.map(|(_, day)| day),
+            since_review: since.map(|(id, _)| id),
             routines: PlanRoutine::all(workspace, &list.plan),
             request: rated
                 .and_then(|it| workspace.plans.get(&it.assessment)?.request(it.id).cloned()),
@@ -345,9 +378,45 @@ impl PlanView {
     }
 }
 
-/// Returns the plain name of an owner. A mark for former members would tell the board who left.
+/// Returns a line for each accepted risk whose time is over. It needs a new decision.
+pub fn describe_ended_acceptances(
+    workspace: &Workspace,
+    review: &Review,
+    today: Date,
+) -> Vec<String> {
+    let mut stored = workspace
+        .plans
+        .get(&workspace.planned_in(review))
+        .into_iter()
+        .flat_map(|it| it.follow_ups.values());
+    // Discuss asks after each decision, and few plans have one.
+    let has_end = |value: &FollowUpValue| {
+        matches!(value, FollowUpValue::Finding(FindingEntry::AcceptedUntil(_)))
+            || matches!(value, FollowUpValue::Finding(FindingEntry::Record(it)) if it.accepted_until.is_some())
+    };
+    if !stored.any(has_end) {
+        return Vec::new();
+    }
+    let findings =
+        PlanView::new(workspace, review, today).findings.into_iter().map(|it| it.finding);
+    let ended = findings.filter(|it| it.has_acceptance_ended(today));
+    ended
+        .map(|it| format!("{}. {}. {}", it.number, it.title, it.describe_acceptance(today)))
+        .collect()
+}
+
+/// Returns the name of the owner of an open `action`, if that is a former member.
+fn former_owner(workspace: &Workspace, action: &Action) -> Option<String> {
+    let owner @ ActionAssignee::Member(id) = action.owner.as_ref()? else { return None };
+    (!action.is_closed() && owners::has_left(workspace, owner))
+        .then(|| labels::member_name(workspace, *id))
+}
+
+/// Returns the plain name of an owner; empty if nobody is left to do the work. A mark for former
+/// members would tell the board who left.
 fn owner_name(workspace: &Workspace, action: &Action) -> String {
     match &action.owner {
+        Some(_) if former_owner(workspace, action).is_some() => String::new(),
         Some(ActionAssignee::Member(id)) => labels::member_name(workspace, *id),
         Some(ActionAssignee::Named(name)) => name.clone(),
         None => String::new(),
@@ -386,6 +455,7 @@ impl PlanAction {
             about: about.unwrap_or_default(),
             owner: action.owner.clone(),
             owner_name: owner_name(workspace, action),
+            former_owner: former_owner(workspace, action),
             due: action.due,
             cost: action.cost.clone(),
             first_due: first.due.filter(|it| Some(*it) != action.due),
@@ -394,6 +464,11 @@ impl PlanAction {
             change_times: action.history.iter().map(|it| it.written.at).collect(),
             progress,
             asked: action.asked,
+            comment: action.comments.last().map(|it| LatestComment {
+                by: labels::capitalize(&labels::author_name(workspace, it.by)),
+                at: it.at,
+                text: it.text.clone(),
+            }),
         }
     }
 

@@ -8,3 +8,4 @@ pub mod remarks;
 pub mod seal;
 pub mod sign_off;
 pub mod site_comparison;
+pub mod version;

@@ -170,13 +170,8 @@ async fn record_checks(facilitator: &DemoDevice, workspace: WorkspaceId) -> Resu
         let level = find_node(level)?;
         let date = clock::now().date();
         let check = RecordCheck {
-            review,
-            question,
-            level,
             method,
-            seen: seen.to_owned(),
-            date,
-            evidence: Vec::new(),
+            ..RecordCheck::new(review, question, level, seen.to_owned(), date)
         };
         facilitator.commit(workspace, check).await?;
     }

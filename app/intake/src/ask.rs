@@ -85,6 +85,8 @@ pub enum AskPurpose {
     Thanks,
     /// The news that the team has moved to another relay, in a sync file.
     NewRelay,
+    /// The request to update Muster.
+    Update,
 }
 
 impl AskPurpose {
@@ -94,7 +96,7 @@ impl AskPurpose {
             Self::Answers | Self::AnswersAt(_) | Self::AnswersByMail | Self::Reminder => {
                 Permission::Ask(review)
             }
-            Self::Thanks | Self::NewRelay => Permission::ImportReplies,
+            Self::Thanks | Self::NewRelay | Self::Update => Permission::ImportReplies,
         }
     }
 }
@@ -188,7 +190,7 @@ impl Ask {
         let mut requests = Vec::new();
         for (member, address) in self.members.iter().cloned() {
             // This mail is no step in asking them, so only the address is kept.
-            if self.purpose == AskPurpose::NewRelay {
+            if matches!(self.purpose, AskPurpose::NewRelay | AskPurpose::Update) {
                 requests.push(AskedMember { member, address, route: None, entry: None });
                 continue;
             }
@@ -256,7 +258,8 @@ impl Ask {
             | AskPurpose::Reminder
             | AskPurpose::AnswersByMail
             | AskPurpose::Thanks
-            | AskPurpose::NewRelay => return None,
+            | AskPurpose::NewRelay
+            | AskPurpose::Update => return None,
         };
         let Some(form) = self.book.form(self.review.id) else {
             return Some(tr!("ask-form-unsaved").to_owned());
@@ -274,7 +277,7 @@ impl Ask {
         let mut members: Vec<MemberId> = self.members.iter().map(|&(member, _)| member).collect();
         members.retain(|it| !self.workspace.is_guest(*it));
         let mut groups = match (&self.target, &self.purpose) {
-            (AskTarget::Sheets(_), _) => Vec::new(),
+            (AskTarget::Sheets(_), _) | (_, AskPurpose::Update) => Vec::new(),
             (_, AskPurpose::Thanks | AskPurpose::NewRelay) => {
                 outbox::group_recipients(self.context(&self.framework, requests), &members)
             }
@@ -332,7 +335,20 @@ impl Ask {
             return Ok(outbox::compose_thanks(context, &members, sync_files));
         }
         if self.purpose == AskPurpose::NewRelay {
-            return Ok(outbox::compose_new_relay(context, &members, sync_files));
+            return Ok(outbox::compose_news(
+                context,
+                context.write_new_relay(),
+                &members,
+                sync_files,
+            ));
+        }
+        if self.purpose == AskPurpose::Update {
+            return Ok(outbox::compose_news(
+                context,
+                context.write_update_request(),
+                &members,
+                sync_files,
+            ));
         }
         match &self.target {
             AskTarget::Outbox(_) | AskTarget::Mails(_) => {

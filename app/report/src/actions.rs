@@ -16,7 +16,7 @@ use muster_model::content::action;
 use muster_sync::format::request_book::RequestBook;
 
 pub use self::save::{PlanSaved, SavePlan};
-use super::{ReportError, ReportSource, workbook};
+use super::{ReportError, ReportOptions, ReportSource, workbook};
 
 /// File format of a plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -112,7 +112,9 @@ pub fn make_plan_file(
     format: PlanFormat,
     today: Date,
 ) -> Result<FinishedPlan, ReportError> {
-    source.for_readers(Locale::English, None, |source| write_file(source, book, format, today))
+    source.for_readers(Locale::English, &ReportOptions::record(), |source| {
+        write_file(source, book, format, today)
+    })
 }
 
 fn write_file(

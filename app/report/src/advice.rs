@@ -6,6 +6,7 @@ use muster_core::text::{
     i18n::tr,
     versions::with_download_address,
 };
+use muster_model::snapshot::reports::ReportVersion;
 
 use super::{ReportError, ReportKind, signed_file::ReportCheckError};
 
@@ -35,8 +36,10 @@ impl ReportError {
     /// Describes the error. The sentence has no full stop.
     fn headline(&self) -> String {
         match self {
-            Self::NoVersion(n) => tr!("correct-no-version", n = *n),
-            Self::NoResult => tr!("package-no-result").to_owned(),
+            Self::NoVersion(ReportVersion::Signed(n)) => tr!("correct-no-version", n = *n),
+            Self::NoVersion(ReportVersion::Update(n)) => tr!("report-no-update", n = *n),
+            Self::NoVersion(ReportVersion::Today | ReportVersion::RatingsAlone)
+            | Self::NoResult => tr!("package-no-result").to_owned(),
             Self::WrongFormat(kind, format) => {
                 // Not translated: selectors of the message.
                 let kind = match kind {

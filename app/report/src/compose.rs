@@ -108,9 +108,11 @@ fn status_notice(facts: &ReportFacts) -> Option<String> {
 }
 
 fn footer(facts: &ReportFacts) -> String {
-    let fingerprint = &facts.review.fingerprint;
-    let code = if fingerprint.is_empty() { String::new() } else { format!(" · {fingerprint}") };
-    format!("{} · {} · {}{code}", facts.workspace, title(facts), facts.review.title)
+    let update = facts.name_update().unwrap_or_default();
+    join_filled(
+        &[&facts.workspace, &title(facts), &facts.review.title, &update, &facts.review.fingerprint],
+        " · ",
+    )
 }
 
 /// Returns the facts that identify the result.

@@ -14,9 +14,15 @@ use std::sync::Arc;
 
 use muster_base::{ids::FrameworkHash, time::Date};
 use muster_core::{
-    brief::{Brief, BriefCheck, with_signed_targets},
+    brief::{Brief, BriefCheck, cited_checks, with_signed_targets},
     plan::PlanView,
-    result::{page::BoardSummary, remarks, seal::SealNotice, site_comparison::SiteComparison},
+    result::{
+        page::BoardSummary,
+        remarks,
+        seal::SealNotice,
+        site_comparison::SiteComparison,
+        version::{ReportStanding, signed_on},
+    },
     text::{i18n::tr, labels},
 };
 use muster_model::{
@@ -62,7 +68,11 @@ pub(super) struct ReportFacts {
     pub(super) later_targets: Option<String>,
     /// The findings with their actions, on the day of the report.
     pub(super) plan: PlanView,
-    pub(super) later_checks: Vec<BriefCheck>,
+    /// The checks that it cites.
+    pub(super) checks: Vec<BriefCheck>,
+    pub(super) standing: ReportStanding,
+    /// Day on which its ratings were signed.
+    pub(super) signed_on: Option<Date>,
     pub(super) sign_off: Signers,
     pub(super) seal_notice: Option<SealNotice>,
     /// The framework with its questions and scales. `framework` only identifies it.
@@ -176,7 +186,9 @@ impl ReportFacts {
             irregularities: participants::count_irregularities(source),
             later_targets: labels::later_targets(framework, review),
             plan: PlanView::new(workspace, review, today),
-            later_checks: later_checks(source),
+            checks: cited_checks(workspace, review),
+            standing: source.standing(),
+            signed_on: signed_on(workspace, review),
             sign_off: signers::gather_signers(source),
             seal_notice: SealNotice::new(workspace, review),
             full_framework: workspace
@@ -187,6 +199,21 @@ impl ReportFacts {
 }
 
 impl ReportFacts {
+    /// Returns “Update of …”, if it is one.
+    pub(super) fn name_update(&self) -> Option<String> {
+        (self.standing == ReportStanding::Update)
+            .then(|| tr!("report-update-of", day = labels::format_day(self.plan.day)))
+    }
+
+    /// Returns its day with what was done on it; `None` unless it is an update, or all have signed
+    /// it.
+    pub(super) fn name_version(&self) -> Option<String> {
+        let is_signed = self.standing == ReportStanding::Signed && self.sign_off.complete;
+        self.name_update().or_else(|| {
+            is_signed.then(|| tr!("report-signed-on", day = labels::format_day(self.plan.day)))
+        })
+    }
+
     /// Takes out the list of participants and their quoted words, for a report that goes out with
     /// the attachments.
     pub(super) fn remove_respondents(&mut self) {
@@ -204,22 +231,6 @@ fn list_offered_routines(source: ReportSource<'_>) -> Vec<(String, u8)> {
     offered_routines(framework, plan)
         .into_iter()
         .map(|it| (framework.localized(&it.text).to_owned(), Routine::from_cadence(it).months))
-        .collect()
-}
-
-/// Returns the latest checks that were made after the review.
-pub(super) fn later_checks(source: ReportSource<'_>) -> Vec<BriefCheck> {
-    let ReportSource { workspace, review, framework } = source;
-    let mut checks = workspace.latest_checks(workspace.planned_in(review));
-    checks.retain(|question, it| {
-        workspace.ordinal_of(it.review) >= Some(review.ordinal)
-            && review.check_of(question) != Some(&it.check)
-    });
-    let questions = framework.questions().into_iter();
-    questions
-        .filter_map(|it| {
-            Some(BriefCheck::new(workspace, framework, it, &checks.get(&it.id)?.check))
-        })
         .collect()
 }
 

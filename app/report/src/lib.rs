@@ -42,7 +42,7 @@ use muster_base::{
 };
 use muster_model::{
     content::action::{Action, ActionAssignee},
-    snapshot::{Review, Workspace, visible::Visible},
+    snapshot::{Review, Workspace, reports::ReportVersion, visible::Visible},
 };
 use muster_scoring::framework::Framework;
 
@@ -58,6 +58,7 @@ pub use self::{
 use self::{facts::ReportFacts, record::RecordFacts};
 use muster_core::{
     plan::PlanView,
+    result::version::{self, ReportStanding},
     text::{
         i18n::{self, Locale, tr},
         workspace_language::translate_workspace,
@@ -65,7 +66,6 @@ use muster_core::{
 };
 pub use muster_pdf_call::DrawnPage;
 use muster_sync::node::{NodeHandle, command::CommandError};
-use muster_system::local_time;
 
 /// A report could not be made. Nothing was written.
 #[derive(Debug, thiserror::Error)]
@@ -73,8 +73,8 @@ use muster_system::local_time;
 pub enum ReportError {
     /// This kind of file doesn't come in this format.
     WrongFormat(ReportKind, ReportFormat),
-    /// The review has no earlier, signed version with this number.
-    NoVersion(usize),
+    /// The review has no such report.
+    NoVersion(ReportVersion),
     /// No review has a result that may be passed on.
     NoResult,
     /// The library for the format failed.
@@ -146,13 +146,29 @@ impl<'a> ReportSource<'a> {
         Some(Self { review, framework, ..self })
     }
 
-    /// Returns the day as of which a file shows the plan. An earlier version has the plan that it
-    /// was signed with, so on any later day it would call work overdue that may have been done.
+    /// Returns the day as of which a file shows the plan.
     fn plan_day(self, today: Date) -> Date {
-        match self.workspace.covering_signature(self.review) {
-            Some(signature) if self.review.is_superseded => local_time::local_day(signature.at),
-            Some(_) | None => today,
+        version::plan_day(self.workspace, self.review, today)
+    }
+
+    /// Returns the standing of the report that its workspace was prepared for.
+    fn standing(self) -> ReportStanding {
+        let version =
+            self.workspace.reports.shown.as_ref().map_or(ReportVersion::Today, |it| it.version);
+        ReportStanding::new(self.workspace, self.review, version)
+    }
+
+    /// Returns the review that a file with `options` is about, and the version of its report. The
+    /// record has none unless one is chosen.
+    pub fn choose_version(self, options: &ReportOptions) -> (&'a Review, Option<ReportVersion>) {
+        if options.kind == ReportKind::Record {
+            return (self.review, options.version);
         }
+        let Some(rated) = self.workspace.rated_review(self.review) else {
+            return (self.review, options.version);
+        };
+        let usual = || version::usual_version(self.workspace, rated, options.today);
+        (rated, Some(options.version.unwrap_or_else(usual)))
     }
 
     /// Collects `facts` with the names that people had when the review was signed or closed.
@@ -162,22 +178,21 @@ impl<'a> ReportSource<'a> {
     }
 
     /// Runs `work` on what the readers of a file may see, with Muster's texts and those of
-    /// frameworks in `language`. With a `version`, that takes the place of the review.
+    /// frameworks in `language`, and as the version in `options` has it.
     fn for_readers<R>(
         self,
         language: Locale,
-        version: Option<usize>,
+        options: &ReportOptions,
         work: impl FnOnce(ReportSource<'_>) -> Result<R, ReportError>,
     ) -> Result<R, ReportError> {
-        let find = |number| {
-            self.workspace.with_version(self.review, number).ok_or(ReportError::NoVersion(number))
-        };
-        let earlier = version.map(find).transpose()?;
+        let (review, version) = self.choose_version(options);
+        let find = |it| self.workspace.as_reported(review, it).ok_or(ReportError::NoVersion(it));
+        let reported = version.map(find).transpose()?;
         let mut workspace =
-            translate_workspace(earlier.as_ref().unwrap_or(self.workspace), language.code(), None);
-        workspace.reviews.entry(self.review.id).or_insert_with(|| self.review.clone().into());
+            translate_workspace(reported.as_ref().unwrap_or(self.workspace), language.code(), None);
+        workspace.reviews.entry(review.id).or_insert_with(|| review.clone().into());
         let workspace = Visible::for_others(workspace);
-        let review = workspace.reviews.get(&self.review.id).map_or(self.review, AsRef::as_ref);
+        let review = workspace.reviews.get(&review.id).map_or(review, AsRef::as_ref);
         let framework = workspace.framework_of(review).map_or(self.framework, AsRef::as_ref);
         let source = ReportSource { workspace: &workspace, review, framework };
         i18n::with_locale(language, || work(source))
@@ -193,7 +208,7 @@ pub fn make_report(
 ) -> Result<FinishedReport, ReportError> {
     options.kind.check_format(format)?;
     let language = if format.is_for_people() { options.language } else { Locale::English };
-    source.for_readers(language, options.version, |source| write_report(source, options, format))
+    source.for_readers(language, options, |source| write_report(source, options, format))
 }
 
 /// Makes a report to be passed on.
@@ -286,7 +301,7 @@ fn draw_preview(
     options: &ReportOptions,
     index: usize,
 ) -> Result<(DrawnPage, String), ReportError> {
-    source.for_readers(options.language, options.version, |source| {
+    source.for_readers(options.language, options, |source| {
         if options.kind == ReportKind::Slides {
             let deck = compose::compose_slides(&gather_deliverable(source, options), options);
             return slides::preview::draw_slide(&deck, index);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use muster_base::time::Date;
 use muster_core::text::i18n::Locale;
 use muster_formats::slide_template::SlideTemplate;
+use muster_model::snapshot::reports::ReportVersion;
 use muster_system::local_time;
 
 use super::{ReportError, logo::Logo};
@@ -21,9 +22,9 @@ pub struct ReportOptions {
     pub language: Locale,
     /// Day as of which a deliverable shows the plan.
     pub today: Date,
-    /// Number of an earlier version of a corrected review, from 1; `None` for the current one. It
-    /// is shown as on the day it was signed, whatever `today` is.
-    pub version: Option<usize>,
+    /// `None` for the usual one. The record then has today's list. A report that was signed or
+    /// saved has its own day, whatever `today` is.
+    pub version: Option<ReportVersion>,
 }
 
 impl Default for ReportOptions {

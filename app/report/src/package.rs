@@ -19,8 +19,9 @@ use std::{
 
 use muster_base::ids::{FileId, MemberId, NodeId};
 use muster_core::{
-    brief::listed_checks,
+    brief::{BriefCheck, cited_checks},
     collect::file_status::describe_file_status,
+    plan::PlanView,
     text::{
         advice::{self, Advice},
         i18n::tr,
@@ -29,10 +30,7 @@ use muster_core::{
     use_case::CaseError,
 };
 use muster_scoring::{
-    answer::{
-        evidence::{Evidence, FileRef},
-        judgement::Check,
-    },
+    answer::evidence::{Evidence, FileRef},
     framework::Node,
 };
 use muster_sync::node::{NodeHandle, state::SyncedWorkspace};
@@ -202,19 +200,22 @@ fn with_rated_review<R>(
     options: &ReportOptions,
     work: impl FnOnce(ReportSource<'_>) -> Result<R, ReportError>,
 ) -> Result<R, ReportError> {
-    source.for_readers(options.language, options.version, |source| {
+    source.for_readers(options.language, options, |source| {
         source.rated().ok_or(ReportError::NoResult)?.gather(work)
     })
 }
 
-/// Returns the check that counts for each question, followed by a later one.
-fn checks_by_question(source: ReportSource<'_>) -> BTreeMap<NodeId, Vec<Check>> {
-    let counted = source.review.inputs.iter().flat_map(|it| it.checks.clone());
-    let mut all: BTreeMap<NodeId, Vec<Check>> = BTreeMap::new();
-    for (question, check) in counted.chain(listed_checks(source.workspace, source.review)) {
-        all.entry(question).or_default().push(check);
+/// Returns the checks that the report cites, in its chapters or with a finding.
+fn checks_by_question(source: ReportSource<'_>) -> BTreeMap<NodeId, Vec<BriefCheck>> {
+    let ReportSource { workspace, review, .. } = source;
+    let cited = cited_checks(workspace, review);
+    let findings = PlanView::new(workspace, review, review.as_of).findings;
+    let mut earlier: Vec<_> = findings.into_iter().flat_map(|it| it.finding.checks).collect();
+    earlier.retain(|check| cited.iter().all(|it| it.id != check.id));
+    let mut all: BTreeMap<NodeId, Vec<BriefCheck>> = BTreeMap::new();
+    for check in earlier.into_iter().chain(cited) {
+        all.entry(check.question.clone()).or_default().push(check);
     }
-    all.values_mut().for_each(Vec::dedup);
     all
 }
 
@@ -222,11 +223,11 @@ fn checks_by_question(source: ReportSource<'_>) -> BTreeMap<NodeId, Vec<Check>> 
 fn list_attachments(
     source: ReportSource<'_>,
     question: &Node,
-    checks: &[Check],
+    checks: &[BriefCheck],
     paths: &mut PackagePaths,
 ) -> Vec<PackageEntry> {
     let subject = labels::question_subject(source.framework, question);
-    let of_checks = checks.iter().flat_map(|check| {
+    let of_checks = checks.iter().flat_map(|BriefCheck { stored: check, .. }| {
         check.evidence.iter().filter_map(|piece| {
             let file = piece.file_ref()?;
             // The report calls it by its name, which a facilitator gave it for all members to read.

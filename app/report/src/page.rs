@@ -31,6 +31,8 @@ use crate::document::{ALERT, GOOD, WARNING, shorten};
 pub const MAX_WORDS: usize = 300;
 /// Maximum number of actions below a finding's first one.
 const MAX_OTHER_ACTIONS: usize = 2;
+/// Maximum length of the withdrawn findings, and of the lowered ones. The report has them all.
+const MAX_REVISIONS: usize = 300;
 /// Characters in a line of the title: in its usual type, and in the smaller one.
 const TITLE_LINES: [usize; 2] = [50, 60];
 /// Width of the chart in pixels: beside the essentials, and without them.
@@ -71,7 +73,7 @@ pub struct PrintedPage {
     pub open_heading: String,
     pub total: String,
     pub rows: Vec<PrintedRow>,
-    /// A lead and a text each for the rows that are left out, the gaps without a finding, and what
+    /// A lead and a text each for the rows that are left out, the gaps without a finding, revised findings, and what
     /// got worse.
     pub below_rows: Vec<[String; 2]>,
     pub lists: Vec<PrintedList>,
@@ -145,6 +147,9 @@ impl PrintedPage {
         let longest = title.lines().map(|it| it.chars().count()).max().unwrap_or(0);
         let [summary, remark] = print_lead(page);
         let mut below_rows = print_rest(page, &rest, limits.rest_room());
+        below_rows.extend(
+            page.revisions().into_iter().map(|[lead, text]| [lead, one_line(&text, MAX_REVISIONS)]),
+        );
         below_rows.extend(print_remark(&page.worse, limits));
         let mut printed = Self {
             frame: frame.clone(),

@@ -14,12 +14,16 @@ use std::sync::Arc;
 
 use muster_base::time::Date;
 use muster_core::{
-    brief::{Brief, BriefCheck, Calculation, describe_recalculation, with_signed_targets},
+    brief::{
+        Brief, BriefCheck, Calculation, cited_checks, describe_recalculation, with_signed_targets,
+    },
     collect::late::DecisionFormatter,
     plan::PlanView,
     result::remarks,
     text::{i18n::tr, labels, promise},
 };
+use muster_core::{plan::WithdrawnFinding, result::version::describe_update};
+use muster_model::content::check::CheckState;
 use muster_model::snapshot::LaneView;
 use muster_scoring::framework::Framework;
 use serde::Serialize;
@@ -56,8 +60,10 @@ pub(super) struct RecordFacts {
     pub(super) result: Option<Calculation>,
     /// The facilitator's own words.
     pub(super) summary: String,
-    /// The checks that count, and then those that were made since.
+    /// The checks that the report cites: those of the review, and those that were made since.
     pub(super) checks: Vec<BriefCheck>,
+    /// All other checks of the series.
+    pub(super) other_checks: Vec<BriefCheck>,
     pub(super) people: Vec<PersonFacts>,
     pub(super) invitations: Vec<InvitationFacts>,
     pub(super) settings: SettingFacts,
@@ -65,6 +71,8 @@ pub(super) struct RecordFacts {
     /// Sentences about agreed answers and settings that came too late to count.
     pub(super) late_decisions: Vec<String>,
     pub(super) findings: Vec<RecordedFinding>,
+    /// Those of the last signed report that were deleted since.
+    pub(super) withdrawn_findings: Vec<WithdrawnFinding>,
     /// Actions of the current plan, in its order.
     pub(super) actions: Vec<RecordedAction>,
     /// The same actions with their findings, for the workbook.
@@ -104,10 +112,16 @@ impl RecordFacts {
         let plan = PlanView::new(workspace, review, plan_day);
         let name = |it| source.name_of(it);
         let formatter = DecisionFormatter { framework, name: &name };
-        let mut checks = brief.as_ref().map_or_default(|it| it.checks.clone());
-        checks.extend(facts::later_checks(source));
+        let checks = cited_checks(workspace, review);
+        let log = workspace.check_log(plan.assessment);
+        let others = log.all().filter_map(|it| BriefCheck::of_record(workspace, framework, it));
+        let is_cited = |other: &BriefCheck| {
+            other.state != CheckState::Withdrawn && checks.iter().any(|it| it.id == other.id)
+        };
+        let other_checks = others.filter(|it| !is_cited(it)).collect();
         let mut recorded = recorded_review(source);
         recorded.remarks.extend(describe_recalculation(workspace, review));
+        recorded.remarks.extend(describe_update(workspace, review, plan_day));
         Self {
             plan_day,
             about: tr!("reports-record-notice"),
@@ -118,6 +132,8 @@ impl RecordFacts {
             summary: brief.as_ref().map_or_default(|it| it.summary.clone()),
             result: brief.map(|it| it.calculation),
             checks,
+            other_checks,
+            withdrawn_findings: plan.withdrawn.clone(),
             people: people::gather_people(source),
             invitations: people::gather_invitations(source),
             settings: settings::gather_settings(source),

@@ -3,17 +3,25 @@
 
 use std::{path::PathBuf, sync::Arc};
 
-use muster_base::ids::EnvelopeId;
+use muster_base::{ids::EnvelopeId, time::Date};
 use muster_core::{
-    text::i18n::{Locale, tr},
+    result::version::{self, ReportStanding},
+    text::{
+        advice,
+        i18n::{Locale, tr},
+        labels,
+    },
     use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
 };
 use muster_model::{
     control::ReviewState,
-    snapshot::{Review, Workspace},
+    intent::{Intent as _, IntentContext},
+    plan::RecordUpdate,
+    rights::Permission,
+    snapshot::{Review, Workspace, reports::ReportVersion},
 };
 use muster_scoring::framework::Framework;
-use muster_sync::node::{NodeHandle, state::Handouts};
+use muster_sync::node::{NodeHandle, clock, command::CommandError, state::Handouts};
 use muster_system::output_files::{self, Overwrite};
 use serde::Serialize;
 
@@ -48,6 +56,8 @@ pub struct ShareReport {
 pub struct ReportSaved {
     /// Whether it is the record, which says who answered what.
     record: bool,
+    /// Whether its findings and plan are signed, or an update; `None` for the record.
+    version: Option<ReportStanding>,
     file: String,
     extension: &'static str,
     /// Size of the file.
@@ -66,6 +76,18 @@ pub struct ReportSaved {
     missing: Option<Vec<String>>,
     #[serde(skip)]
     pub content: Vec<u8>,
+}
+
+/// A report that was made.
+#[derive(Debug)]
+pub struct ReportWritten {
+    pub report: FinishedReport,
+    /// Whether it uses a template of the user.
+    pub has_template: bool,
+    /// Its standing and the day of its plan; `None` for the record.
+    pub version: Option<(ReportStanding, Date)>,
+    /// The reason why it is an update that Muster can't print again.
+    pub unrecorded: Option<String>,
 }
 
 impl From<ReportError> for CaseError {
@@ -98,6 +120,22 @@ impl ShareReport {
         Ok(options)
     }
 
+    /// Remembers today's update of `review`, if the user keeps the plan and it is a new one.
+    async fn record_update(&self, node: &NodeHandle, review: &Review) -> Result<(), CommandError> {
+        let (workspace, today) = (self.workspace.as_ref(), self.options.today);
+        if workspace.may(Permission::ChangePlan).is_err()
+            || version::is_update_recorded(workspace, review, today)
+        {
+            return Ok(());
+        }
+        let changeset = RecordUpdate(review.id).prepare(&IntentContext {
+            workspace,
+            now: clock::now(),
+            today,
+        })?;
+        node.commit(workspace.id, changeset).await.map(drop)
+    }
+
     /// Returns the input of the report.
     pub fn source(&self) -> ReportSource<'_> {
         ReportSource {
@@ -109,8 +147,7 @@ impl ShareReport {
 }
 
 impl UseCase for ShareReport {
-    /// The report, and whether it uses a template of the user.
-    type Done = (FinishedReport, bool);
+    type Done = ReportWritten;
     type Facts = ReportSaved;
     const IS_CHANGE: bool = false;
 
@@ -144,7 +181,9 @@ impl UseCase for ShareReport {
     }
 
     async fn run(&self, node: &NodeHandle) -> Result<Self::Done, CaseError> {
-        let options = self.options_with_profile()?;
+        let mut options = self.options_with_profile()?;
+        let (review, chosen) = self.source().choose_version(&options);
+        options.version = chosen;
         let mut report = make_signed_report(node, self.source(), &options, self.format).await?;
         if let Some(package) = &self.package {
             report.bytes = package.write(node, self.source(), &options, &report.bytes).await?;
@@ -153,6 +192,19 @@ impl UseCase for ShareReport {
             output_files::save_file(path, &report.bytes, self.overwrite)
                 .map_err(|err| CaseError::not_written(path, &err))?;
         }
+        let version = chosen.filter(|_| options.kind != ReportKind::Record).map(|it| {
+            (
+                ReportStanding::new(&self.workspace, review, it),
+                version::report_day(&self.workspace, review, it, options.today),
+            )
+        });
+        let is_update = version.is_some_and(|(standing, _)| standing == ReportStanding::Update);
+        let mut unrecorded = None;
+        if is_update && chosen == Some(ReportVersion::Today) && self.file.is_some() {
+            let recorded = self.record_update(node, review).await;
+            unrecorded =
+                recorded.err().map(|it| labels::lower_first(&advice::on_command(&it).headline));
+        }
         if !self.review.can_be_amended() {
             let shared =
                 Handouts { shared_reviews: [self.review.id].into(), ..Handouts::default() };
@@ -160,7 +212,7 @@ impl UseCase for ShareReport {
             // offering it.
             drop(node.note_handouts(self.workspace.id, shared).await);
         }
-        Ok((report, options.template.is_some()))
+        Ok(ReportWritten { report, has_template: options.template.is_some(), version, unrecorded })
     }
 
     fn outcome(
@@ -169,11 +221,17 @@ impl UseCase for ShareReport {
         done: Self::Done,
         _saved: &[EnvelopeId],
     ) -> Result<Outcome<ReportSaved>, CaseError> {
-        let (FinishedReport { bytes, counts }, has_template) = done;
+        let ReportWritten {
+            report: FinishedReport { bytes, counts },
+            has_template,
+            version,
+            unrecorded,
+        } = done;
         let issuer = self.format.is_signed().then(|| IssuerCode::of(self.workspace.device));
         let paths = |all: &[PackageEntry]| all.iter().map(|it| it.path().to_owned()).collect();
         let facts = ReportSaved {
             record: self.options.kind == ReportKind::Record,
+            version: version.map(|(standing, _)| standing),
             file: self.file.as_ref().map_or_default(|it| it.display().to_string()),
             extension: if self.package.is_some() {
                 package::EXTENSION
@@ -194,6 +252,15 @@ impl UseCase for ShareReport {
             None if self.options.kind == ReportKind::Page => None,
             None => Some(tr!("report-whole", counts = counts.to_string())),
         });
+        details.extend(version.and_then(|(standing, day)| match standing {
+            ReportStanding::Unsigned => None,
+            ReportStanding::Signed => {
+                Some(tr!("report-saved-signed", day = labels::format_day(day)))
+            }
+            ReportStanding::Update => {
+                Some(tr!("report-saved-update", day = labels::format_day(day)))
+            }
+        }));
         let missing = facts.missing.as_ref().filter(|it| !it.is_empty());
         let missing = missing.map(|it| tr!("package-lacks", n = it.len(), files = it.join(", ")));
         if has_template {
@@ -202,7 +269,10 @@ impl UseCase for ShareReport {
         Ok(Outcome {
             headline: tr!("report-saved", path = &facts.file),
             details,
-            warnings: Vec::from_iter(missing),
+            warnings: missing
+                .into_iter()
+                .chain(unrecorded.map(|it| tr!("report-update-not-recorded", why = it)))
+                .collect(),
             follow_up: self.file.clone().map(FollowUp::Open),
             facts,
         })

@@ -8,7 +8,8 @@
 mod agenda;
 mod agreement_form;
 mod answers;
-pub mod checks;
+pub mod check_form;
+mod checks;
 pub mod conflicts;
 pub mod data;
 pub mod grid;
@@ -16,11 +17,15 @@ pub mod grid;
 use std::{collections::BTreeMap, sync::Arc};
 
 use egui::{Frame, Key, Margin, Ui};
-use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
-use muster_core::{navigation::screen::Screen, text::i18n::tr};
+use muster_base::{
+    ids::{NodeId, ReviewId, WorkspaceId},
+    time::Date,
+};
+use muster_core::{navigation::screen::Screen, plan::describe_ended_acceptances, text::i18n::tr};
 use muster_model::{rights::Permission, snapshot::Review};
 use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
+use muster_system::local_time;
 
 use self::grid::data::NameDisplay;
 use crate::{
@@ -48,7 +53,9 @@ pub struct DiscussState {
     tab: DiscussTab,
     /// The tab that another page has asked for.
     requested_tab: Option<DiscussTab>,
-    pub(crate) checks: checks::ChecksState,
+    pub(crate) checks: check_form::CheckForms,
+    check_lists: PageMemo<ReviewId, checks::CheckLists>,
+    ended_acceptances: PageMemo<(ReviewId, Date), Vec<String>>,
     forms: BTreeMap<AgreePlace, AgreementForm>,
     comments: BTreeMap<AgreePlace, String>,
     /// Whether the field for the reason gets the focus, because the choice that was just made needs
@@ -217,6 +224,26 @@ fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, PageState>) {
     }
 }
 
+/// Lists the accepted risks whose time is over. They are decided on Plan.
+fn draw_ended_acceptances(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
+    let Some((synced, review)) = cx.synced_workspace().zip(cx.review()) else { return };
+    let today = local_time::local_day(cx.now);
+    let compute = || describe_ended_acceptances(&synced.workspace, review, today);
+    let ended =
+        cx.page_state.page.ended_acceptances.get_or_compute(synced, (review.id, today), compute);
+    if ended.is_empty() {
+        return;
+    }
+    layout::folded(ui, &tr!("agree-ended-acceptances", n = ended.len()), |ui| {
+        for line in ended.iter() {
+            text::body(ui, line);
+        }
+        if Button::link(Screen::Plan.go_title()).ui(ui).clicked() {
+            cx.push_effect(Effect::Go(Screen::Plan));
+        }
+    });
+}
+
 /// Draws title, tabs and the remark. In full screen the question takes their place.
 fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &DiscussPage) {
     if cx.state.is_full_screen() && cx.page_state.page.tab == DiscussTab::ToDecide {
@@ -238,6 +265,7 @@ fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &DiscussPag
         if !page.remark.is_empty() && !layout::has_little_height(ui) {
             text::muted(ui, &page.remark);
         }
+        draw_ended_acceptances(ui, cx);
     });
 }
 

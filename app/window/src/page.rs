@@ -15,6 +15,7 @@
 pub mod answer_check;
 pub mod background;
 pub mod cautions;
+pub mod check_files;
 pub mod day_field;
 pub mod direct_sync;
 pub mod early_reading;

@@ -38,7 +38,7 @@ use muster_system::local_time;
 
 use crate::{
     command::Effect,
-    page::{PageContext, ShownReview, keys, memo::PageMemo, next_step, tell, unsent},
+    page::{PageContext, ShownReview, evidence, keys, memo::PageMemo, next_step, tell, unsent},
     route::Route,
     task::case_advice,
     theme::{self, icon},
@@ -153,6 +153,16 @@ pub fn add_action(cx: &mut PageContext<'_, PageState>, origin: ActionOrigin) {
     });
 }
 
+/// Shows Plan, and asks whether the work that was reported done has fixed `finding`.
+pub fn confirm_done(cx: &mut PageContext<'_, PageState>, finding: &Name) {
+    with_rows(cx, |rows| {
+        let row = rows.view.findings.iter().find(|it| it.finding.id == *finding);
+        rows.cx.page_state.page.dialog =
+            row.map(|it| dialogs::StateDialog::confirmation(it, rows.view.day));
+    });
+    cx.push_effect(Effect::Go(Screen::Plan));
+}
+
 /// Shows Plan with an empty row for a finding.
 pub fn add_finding(cx: &mut PageContext<'_, PageState>) {
     cx.page_state.page.begins_finding = true;
@@ -172,6 +182,7 @@ pub fn save_open_cells(cx: &mut PageContext<'_, PageState>) {
 
 /// Draws the findings on Result, and below them the `gaps` that have none.
 pub fn draw_findings(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, gaps: &FurtherGaps) {
+    evidence::poll_file_tasks(ui.ctx(), cx);
     with_rows(cx, |rows| {
         text::heading(ui, &rows.view.count_findings());
         rows.draw_findings(ui);
@@ -186,6 +197,7 @@ pub fn draw_findings(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, gaps: &Fu
 /// Draws Plan.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     cx.page_state.page.keep_early_text(ui);
+    evidence::poll_file_tasks(ui.ctx(), cx);
     let Some((synced, ShownReview { workspace, review, framework })) =
         cx.synced_workspace().zip(cx.shown())
     else {
@@ -259,6 +271,13 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
         && Button::secondary(tr!("results-share-title")).ignores_enter().ui(ui).clicked()
     {
         rows.cx.route(Route::Share);
+    }
+    if *step == NextStep::GiveOwners
+        && rows.shown.review.can_be_amended()
+        && Button::secondary(tr!("results-finish-review")).ignores_enter().ui(ui).clicked()
+    {
+        rows.cx.push_effect(Effect::Go(Screen::Result));
+        rows.cx.route(Route::Step(NextStep::Finish));
     }
     let style = if *step == NextStep::GiveOwners { Button::primary } else { Button::secondary };
     let confirm = style(tr!("plan-confirm-suggestions")).ignores_enter();

@@ -25,8 +25,9 @@ use muster_core::{
         page::{BoardSummary, FurtherGaps},
         remarks,
         seal::SealNotice,
+        version,
     },
-    text::i18n::tr,
+    text::{i18n::tr, labels},
 };
 use muster_model::{control::ReviewState, snapshot::visible::Reading};
 use muster_system::local_time;
@@ -85,14 +86,19 @@ struct ResultPage {
     view: BoardSummary,
     brief: Brief,
     sealed_notice: Option<SealNotice>,
-    /// Sentences about corrections of this review and of earlier ones.
+    /// Sentences about changes since the signature, and corrections of this review and of earlier
+    /// ones.
     corrections: Vec<String>,
+    /// Whether it has the list that was signed, because a later review is finished.
+    is_overtaken: bool,
 }
 
 impl ResultPage {
     /// Returns `None` while there are no answers.
     fn new(shown: ShownReview<'_>, today: Date) -> Option<Self> {
-        let ShownReview { workspace, review, .. } = shown;
+        let review = shown.review;
+        let (source, day) = version::result_source(shown.workspace, review, today);
+        let workspace = source.as_ref();
         let brief = Brief::current(workspace, review)?;
         // A new review begins with the decisions of the previous one. By themselves they are no
         // result.
@@ -101,9 +107,13 @@ impl ResultPage {
             || !review.respondents().is_empty()
             || (brief.calculation.coverage.answered > 0 && !is_new);
         has_answers.then_some(Self {
-            view: BoardSummary::new(workspace, review, &brief, today),
+            view: BoardSummary::new(workspace, review, &brief, day),
             brief,
-            corrections: remarks::describe_corrections(workspace, review),
+            corrections: version::describe_update(workspace, review, day)
+                .into_iter()
+                .chain(remarks::describe_corrections(shown.workspace, review))
+                .collect(),
+            is_overtaken: workspace.reports.shown.is_some(),
             sealed_notice: SealNotice::new(workspace, review),
         })
     }
@@ -151,7 +161,11 @@ pub fn ui(
             let unfolded = &mut cx.page_state.page.questions;
             cards::draw_changes(ui, &mut cards::Cards { view: &page.view, framework, unfolded });
             ui.add_space(theme::XS);
-            draw_findings(ui, cx, &page.view.gaps);
+            if page.is_overtaken {
+                draw_signed_findings(ui, &page.view);
+            } else {
+                draw_findings(ui, cx, &page.view.gaps);
+            }
             more::draw_footer(ui, cx, shown, page);
             return;
         }
@@ -171,6 +185,35 @@ pub fn ui(
     }
     finish::ui(ui, cx, shown);
     sign_off::draw_dialog(ui, cx, shown);
+}
+
+/// Lists the findings as they were signed. Plan has today's.
+fn draw_signed_findings(ui: &mut Ui, view: &BoardSummary) {
+    if !view.open.is_empty() {
+        text::heading(ui, &tr!("results-findings-as-signed", day = labels::format_day(view.day)));
+    }
+    for item in &view.open {
+        layout::rule(ui);
+        text::strong(
+            ui,
+            &labels::join_filled(
+                &[item.severity.map_or_default(labels::severity), &item.title],
+                " · ",
+            ),
+        );
+        text::optional(ui, text::body, &item.detail);
+        text::optional(
+            ui,
+            text::muted,
+            &labels::join_filled(
+                &[&item.action_with_count(), &item.owner, &item.due, &item.cost],
+                " · ",
+            ),
+        );
+    }
+    for line in view.revisions().iter().map(|it| it.join(" ")).chain([view.gaps.describe()]) {
+        text::optional(ui, text::body, &line);
+    }
 }
 
 fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {

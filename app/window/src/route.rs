@@ -81,6 +81,8 @@ pub enum Route {
     EmailAnswers,
     /// Writes the mail that brings the new relay to the members who still use the old one.
     EmailNewRelay,
+    /// Opens the dialog for the email that asks colleagues to update Muster.
+    EmailUpdate,
     /// Records bounces, absences and refusals.
     NoteStates(ReviewId, Vec<muster_sync::format::request_book::AskedMember>),
     /// Reads a file with replies.

@@ -83,7 +83,7 @@ agree-state-checked = Geprüft
 
 # Checks and quotations.
 agree-checks = Prüfungen
-agree-checks-about = Eine Prüfung ist eine eigene Einstufung der Moderation anhand eines Tests oder Dokuments. Sie geht den Antworten vor, bis sie wiederholt wird oder die Antworten darunter fallen.
+agree-checks-about = Eine Prüfung ist eine eigene Einstufung der Moderation anhand eines Tests oder Dokuments. Sie geht den Antworten vor, bis nachgeprüft wird oder die Antworten darunter fallen. Von mehreren zählt die niedrigste.
 agree-checks-none = Noch keine Prüfungen.
 agree-checks-suggested = Prüfung empfohlen
 agree-checks-choose = Frage zum Prüfen wählen
@@ -120,3 +120,15 @@ agree-concerns = Sorgen: { $n }
 agree-to-concerns = Sorgen lesen
 agree-start-finding = Feststellung anlegen
 agree-stake-severity = entscheidet, ob eine Feststellung kritisch ist
+agree-check-correct = Prüfung berichtigen
+agree-check-lowest = Niedrigste Prüfung
+agree-check-retest-of = Nachprüfung zum { $day }
+agree-check-further = Etwas anderes
+agree-check-further-means = { $n ->
+    [one] Die frühere Prüfung gilt weiter, und die niedrigere zählt
+   *[other] Die früheren Prüfungen gelten weiter, und die niedrigste zählt
+}
+agree-ended-acceptances = { $n ->
+    [one] Über 1 akzeptiertes Risiko ist neu zu entscheiden
+   *[other] Über { $n } akzeptierte Risiken ist neu zu entscheiden
+}

@@ -243,3 +243,7 @@ ask-result-attached = PS: Die angehängte Datei öffnet das ganze Ergebnis in Mu
 ask-promise-drafts = Bis Sie Ihre Antworten senden, sehen andere nur deren Anzahl.
 ask-last-level = zuletzt { $level }
 ask-repeat-member = Ihre bisherigen Antworten sind schon eingetragen. Ändern Sie nur, was nicht mehr zutrifft.
+ask-update-about = Die E-Mail bittet darum, die neue Version zu installieren. Alle Eingaben bleiben erhalten.
+ask-update-subject = { $name }: Bitte aktualisieren Sie Muster
+ask-update-body = Ich habe Muster aktualisiert, und Ihre Version kann sich mit meiner nicht abgleichen. Bitte installieren Sie die neue, und starten Sie sie einmal.
+ask-update-kept = Alle Ihre Eingaben bleiben erhalten, auch die noch nicht gesendeten.

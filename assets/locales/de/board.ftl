@@ -160,3 +160,12 @@ board-better-than = Besser als zuletzt ({ $last }).
 board-fixed-step = { $title }: ein Schritt erledigt
 board-unrated-again = Nicht neu bewertet, obwohl zuletzt schwach: { $names }.
 board-not-checked = Nicht geprüft.
+board-acceptance-ended = Akzeptanz abgelaufen
+board-withdrawn = Seit der Freigabe zurückgenommen
+board-lowered = Seit der Freigabe herabgestuft
+board-critical-withdrawn = { $n ->
+    [one] 1 kritische Feststellung wurde zurückgenommen
+   *[other] { $n } kritische Feststellungen wurden zurückgenommen
+}
+board-ratings-signed-by = Bewertung am { $day } freigegeben von { $names }
+board-list-unsigned = Feststellungen und Plan sind aktualisiert und nicht freigegeben

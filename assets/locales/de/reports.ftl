@@ -218,3 +218,7 @@ reports-method-label = Methode
 reports-examined = Was geprüft wurde
 reports-limits = Einschränkungen
 reports-justifications-missing = Maßnahmen ohne festgehaltene Begründung: { $n } von { $of }. Ihre Felder bleiben leer.
+reports-occasion-update = Aktualisierung vom { $day } zum Bewertungsbericht vom { $signed }
+reports-ratings-signed-by = Bewertung freigegeben von
+reports-check-with-level = { $check } Festgestellter Reifegrad: { $level }.
+reports-check-retests = Nachprüfung von

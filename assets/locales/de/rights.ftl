@@ -61,5 +61,5 @@ rights-owner-already = Sie gehören schon zur Leitung
 ## Targets and actions
 
 rights-set-targets = nur Moderation und Leitung legen Ziele, Fragenauswahl und Kennzahlen fest
-rights-change-plan = nur Moderation und Leitung ändern den Plan; wer für eine Maßnahme zuständig ist, setzt ihren Status
+rights-change-plan = nur die Moderation ändert den Plan; Sie können eigene Maßnahmen abhaken und Termin oder Kosten kommentieren
 rights-correct-review = nur Moderation und Leitung können einen Durchgang berichtigen

@@ -14,3 +14,4 @@ slides-scores = Wo wir stehen
 slides-some-dimensions = Das Diagramm zeigt die schwächsten { $n } von { $of } Dimensionen.
 slides-cost-done = davon { $sum } für Erledigtes
 slides-further-findings = Weitere Feststellungen
+slides-revisions = Geänderte freigegebene Feststellungen

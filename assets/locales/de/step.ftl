@@ -63,3 +63,5 @@ step-why-own-actions = { $n ->
 }
 step-why-result = Das Ergebnis liegt vor
 step-last-rated = zuletzt bewertet im { $month }
+step-confirm = Behebung bestätigen
+step-why-confirm = Als erledigt gemeldet: { $title }

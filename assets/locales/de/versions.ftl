@@ -44,3 +44,7 @@ versions-they-may-update = { $n ->
 }
 versions-they-may-update-means = Beim letzten Kontakt lief dort eine ältere Version, die nicht mit Ihrer abgleichen kann. Nichts geht verloren.
 versions-download = Download: { $url }
+versions-device-of = { $name } ({ $device })
+versions-older-devices = Zuletzt mit einem älteren Muster gesehen: { $names }
+versions-older-devices-means = Ein älteres Muster erfährt nichts von diesem Schritt, und seine letzten Eingaben können hier fehlen.
+versions-email = E-Mail schreiben

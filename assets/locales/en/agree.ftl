@@ -83,7 +83,7 @@ agree-state-checked = Checked
 
 # Checks and quotations.
 agree-checks = Checks
-agree-checks-about = A check is a facilitator's own rating, based on a test or document. It outranks the answers until it is repeated, or they fall below it.
+agree-checks-about = A check is a facilitator's own rating, based on a test or document. It outranks the answers until it is retested, or they fall below it. Of several checks, the lowest counts.
 agree-checks-none = No checks yet.
 agree-checks-suggested = Worth checking
 agree-checks-choose = Choose a question to check
@@ -120,3 +120,15 @@ agree-concerns = Concerns: { $n }
 agree-to-concerns = Read the concerns
 agree-start-finding = Start a finding
 agree-stake-severity = decides if a finding is critical
+agree-check-correct = Correct the check
+agree-check-lowest = Lowest check
+agree-check-retest-of = Retest of { $day }
+agree-check-further = Something else
+agree-check-further-means = { $n ->
+    [one] The earlier check still stands, and the lower one counts
+   *[other] The earlier checks still stand, and the lowest one counts
+}
+agree-ended-acceptances = { $n ->
+    [one] 1 accepted risk needs a new decision
+   *[other] { $n } accepted risks need a new decision
+}

@@ -237,3 +237,7 @@ ask-result-attached = P.S. The attached file opens the full result in Muster.
 ask-promise-drafts = Until you send your answers, others see only how many you have given.
 ask-last-level = last time { $level }
 ask-repeat-member = Your previous answers are filled in. Change only those that no longer hold.
+ask-update-about = The email asks them to install the new version. Their work is kept.
+ask-update-subject = { $name }: please update Muster
+ask-update-body = I have updated Muster, and your version can't sync with mine. Please install the new one, and start it once.
+ask-update-kept = All that you have entered is kept, also what you haven't sent yet.

@@ -157,3 +157,12 @@ board-better-than = Better than in { $last }.
 board-fixed-step = { $title }: one step done
 board-unrated-again = Not rated again, although weak before: { $names }.
 board-not-checked = Not checked.
+board-acceptance-ended = acceptance ended
+board-withdrawn = Withdrawn since signing
+board-lowered = Severity lowered since signing
+board-critical-withdrawn = { $n ->
+    [one] 1 critical finding was withdrawn
+   *[other] { $n } critical findings were withdrawn
+}
+board-ratings-signed-by = Ratings signed by { $names } on { $day }
+board-list-unsigned = Findings and plan are updated, and not signed

@@ -215,3 +215,7 @@ reports-method-label = Method
 reports-examined = What was examined
 reports-limits = Limits
 reports-justifications-missing = Controls without a recorded justification: { $n } of { $of }. Their cells are left empty.
+reports-occasion-update = Update of { $day } to the assessment report of { $signed }
+reports-ratings-signed-by = Ratings signed by
+reports-check-with-level = { $check } Level found: { $level }.
+reports-check-retests = Retest of

@@ -61,5 +61,5 @@ rights-owner-already = you are already an owner
 ## Targets and actions
 
 rights-set-targets = only facilitators and owners can set targets, baselines and counted numbers
-rights-change-plan = only facilitators and owners can edit the plan; an action's owner can set its status
+rights-change-plan = only facilitators edit the plan; you can tick your own actions, and comment on a date or cost
 rights-correct-review = only facilitators and owners can correct a review

@@ -14,3 +14,4 @@ slides-scores = Where we stand
 slides-some-dimensions = The chart shows the weakest { $n } of { $of } dimensions.
 slides-cost-done = including { $sum } for finished work
 slides-further-findings = Further findings
+slides-revisions = Signed findings that were revised

@@ -63,3 +63,5 @@ step-why-own-actions = { $n ->
 }
 step-why-result = The result is in
 step-last-rated = last rated in { $month }
+step-confirm = Confirm the fix
+step-why-confirm = Reported done: { $title }

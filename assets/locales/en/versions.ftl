@@ -44,3 +44,7 @@ versions-they-may-update = { $n ->
 }
 versions-they-may-update-means = At your last contact they had an older version, which can't sync with yours. No work is lost.
 versions-download = download: { $url }
+versions-device-of = { $name } ({ $device })
+versions-older-devices = Last seen with an older Muster: { $names }
+versions-older-devices-means = An older Muster won't learn of this step, and its latest work may be missing here.
+versions-email = Write the email

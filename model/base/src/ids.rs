@@ -175,6 +175,11 @@ bytes_id!(
     16
 );
 bytes_id!(
+    /// A check: derived from its question, its day and its first words.
+    CheckId,
+    16
+);
+bytes_id!(
     /// An invitation: the Ed25519 public key derived from its ticket's secret.
     InviteId,
     32

@@ -6,7 +6,7 @@
 use std::cmp::Ordering;
 
 /// The format that this program writes. It rises only if everyone in a team has to update.
-pub const FORMAT: u8 = 4;
+pub const FORMAT: u8 = 5;
 
 /// The oldest format that this program reads: that of Muster 0.3.0.
 pub const OLDEST_FORMAT: u8 = 3;

@@ -184,6 +184,11 @@ impl<'a> QuestionStanding<'a> {
         }
     }
 
+    /// Returns the standing that it would have at `level`; `None` if its scale has no such level.
+    pub fn at_level(&self, level: &OptionId) -> Option<Self> {
+        Some(Self { reached: self.position_of(level)?, ..self.clone() })
+    }
+
     /// Returns the rank that it would have at the level at `position`.
     fn rank_at(&self, position: usize) -> HarmRank {
         Self { reached: position, ..self.clone() }.rank()

@@ -3,8 +3,10 @@
 //! Every edit writes the record again. So two people who take the same proposal store one finding,
 //! and an edit survives a concurrent deletion.
 
+use std::collections::BTreeSet;
+
 use muster_base::{
-    ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
+    ids::{ActionId, CheckId, MemberId, Name, NodeId, OptionId, ReviewId},
     time::Date,
 };
 use muster_scoring::answer::judgement::{FindingStatus, Severity};
@@ -63,7 +65,7 @@ pub struct Occasion {
     pub review: ReviewId,
     /// Whether that review was finished already.
     pub is_after_review: bool,
-    /// The latest check of the finding's first question.
+    /// The lowest standing check of the finding.
     pub check: Option<CheckOutcome>,
 }
 
@@ -124,6 +126,19 @@ pub struct FindingRecord {
     /// opened, and those that format 3 tied to it by their question or origin.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unlinked_actions: Vec<ActionId>,
+    /// The checks that belong to it without naming it: those that led to it, and those of older
+    /// formats. `None` if an older format wrote the record last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub claimed_checks: Option<BTreeSet<CheckId>>,
+    /// The reason for deleting it; may be empty.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub deletion_reason: String,
+    /// The last day for which its risk is accepted. Older formats had none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub accepted_until: Option<Date>,
+    /// The last day on which a facilitator said that its finished work isn't checked yet.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unchecked_on: Option<Date>,
 }
 
 /// Key of a [`FindingEntry`].
@@ -138,6 +153,8 @@ pub enum FindingField {
     Consequence,
     Advice,
     Response,
+    AcceptedUntil,
+    Unchecked,
     State,
 }
 
@@ -153,6 +170,8 @@ pub enum FindingEntry {
     Consequence(String),
     Advice(String),
     Response(String),
+    AcceptedUntil(Date),
+    Unchecked(Date),
     State(Box<StateChange>),
 }
 
@@ -168,6 +187,8 @@ impl FindingEntry {
             Self::Consequence(_) => FindingField::Consequence,
             Self::Advice(_) => FindingField::Advice,
             Self::Response(_) => FindingField::Response,
+            Self::AcceptedUntil(_) => FindingField::AcceptedUntil,
+            Self::Unchecked(_) => FindingField::Unchecked,
             Self::State(_) => FindingField::State,
         }
     }
@@ -196,6 +217,10 @@ impl FindingRecord {
             change: None,
             deleted: None,
             unlinked_actions: Vec::new(),
+            claimed_checks: None,
+            deletion_reason: String::new(),
+            accepted_until: None,
+            unchecked_on: None,
         }
     }
 
@@ -217,6 +242,8 @@ impl FindingRecord {
             FindingEntry::Consequence(it) => self.consequence = it,
             FindingEntry::Advice(it) => self.advice = it,
             FindingEntry::Response(it) => self.response = it,
+            FindingEntry::AcceptedUntil(it) => self.accepted_until = Some(it),
+            FindingEntry::Unchecked(it) => self.unchecked_on = Some(it),
             FindingEntry::State(it) => self.change = Some(*it),
         }
     }

@@ -235,8 +235,8 @@ impl Dossier<'_> {
         from_json(&self.0.values(&DossierKey::Result(review).to_text(), Some(heads)).first()?.value)
     }
 
-    /// Returns `heads` and the edits that changed a setting of `review` after them, but before the
-    /// claimed time `until`.
+    /// Returns `heads` and the edits that changed a check, or a setting of `review`, after them but
+    /// before the claimed time `until`.
     pub(crate) fn heads_until(
         self,
         review: ReviewId,
@@ -244,7 +244,8 @@ impl Dossier<'_> {
         until: Timestamp,
     ) -> Vec<EditId> {
         let mut edits: BTreeSet<EditId> = heads.iter().copied().collect();
-        for (key, values) in self.settings_and_fields(review, None) {
+        let checks = self.read_range(r#"{"follow-up":{"check-record":"#, None, |_| true);
+        for (key, values) in self.settings_and_fields(review, None).into_iter().chain(checks) {
             let text = key.to_text();
             if values != self.0.values(&text, Some(heads)) {
                 let written = self.0.history(&text, None).into_iter().map(|it| it.written);
@@ -276,7 +277,7 @@ impl Dossier<'_> {
     /// Returns the sealed requests to guests, each with its key, in the same order on every device.
     pub fn sealed_requests(self) -> Vec<(KeyId, AuthoredValue<String>)> {
         let mut requests = Vec::new();
-        for (key, values) in self.entries("requests") {
+        for (key, values) in self.entries("requests", None) {
             let DossierKey::Requests(key, _) = key else { continue };
             let read =
                 |it: &AuthoredValue<String>| Some((key, it.with_value(from_json(&it.value)?)));

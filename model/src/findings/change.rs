@@ -30,7 +30,7 @@ pub struct ChangeFinding {
     /// Any review of the series.
     pub review: ReviewId,
     /// An id that isn't in the list adds a finding, in place of Muster's proposal for the same
-    /// question.
+    /// question, unless that has a check.
     pub id: Name,
     /// Texts, questions and severity. An empty text brings the framework's wording back.
     pub entries: Vec<FindingEntry>,
@@ -79,7 +79,7 @@ impl ChangeFinding {
             if let FindingEntry::Questions(ids) = entry { Some(ids.clone()) } else { None }
         });
         let mut record = list.new_record(questions.unwrap_or_default(), now.clone());
-        let mut proposals = list.findings.iter().filter(|it| it.is_proposed && it.change.is_none());
+        let mut proposals = list.findings.iter().filter(|it| it.is_mere_proposal());
         if let Some(replaced) =
             proposals.find(|it| it.questions.first() == record.questions.first())
         {
@@ -105,7 +105,11 @@ fn checked_entry(framework: &Framework, mut entry: FindingEntry) -> Result<Findi
                 return Err(PlanError::NoPlace(unknown.clone()).into());
             }
         }
-        FindingEntry::Record(_) | FindingEntry::Severity(_) | FindingEntry::State(_) => {}
+        FindingEntry::Record(_)
+        | FindingEntry::Severity(_)
+        | FindingEntry::AcceptedUntil(_)
+        | FindingEntry::Unchecked(_)
+        | FindingEntry::State(_) => {}
     }
     Ok(entry)
 }
@@ -115,12 +119,15 @@ fn checked_entry(framework: &Framework, mut entry: FindingEntry) -> Result<Findi
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::Judge`], and [`Refusal::Plan`] for an unknown finding.
+/// - the refusals of [`Permission::Judge`], and [`Refusal::Plan`] for an unknown finding
+/// - [`Refusal::WithdrawnWithoutReason`] or [`Refusal::TooLong`] for the reason
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeleteFinding {
     /// Any review of the series.
     pub review: ReviewId,
     pub id: Name,
+    /// One line. A finding that was signed needs one, and is listed with it as withdrawn.
+    pub reason: String,
 }
 
 impl Intent for DeleteFinding {
@@ -134,12 +141,22 @@ impl Intent for DeleteFinding {
             Some(fix) if finding.is_proposed => {
                 FindingEntry::State(Box::new(StateChange { upheld: Some(occasion), ..fix }))
             }
-            Some(_) | None => FindingEntry::Record(Box::new(FindingRecord {
-                deleted: Some(occasion),
-                // It isn't proposed again until it falls below this level.
-                level: finding.shortfall.clone().or_else(|| finding.level.clone()),
-                ..finding.stored.clone()
-            })),
+            Some(_) | None => {
+                let deletion_reason = one_line(&self.reason)?;
+                if deletion_reason.is_empty()
+                    && workspace.signed_findings(list.newest).contains_key(&self.id)
+                {
+                    return Err(Refusal::WithdrawnWithoutReason);
+                }
+                FindingEntry::Record(Box::new(FindingRecord {
+                    deleted: Some(occasion),
+                    deletion_reason,
+                    // It isn't proposed again until it falls below this level.
+                    level: finding.shortfall.clone().or_else(|| finding.level.clone()),
+                    claimed_checks: Some(finding.claims()),
+                    ..finding.stored.clone()
+                }))
+            }
         };
         let (key, value) = entry.into_follow_up(&self.id);
         Ok(prepare_follow_up(context, list.assessment, key, value))

@@ -1,20 +1,25 @@
-//! Recording and withdrawing checks.
+//! Recording, correcting and withdrawing checks.
+
+use std::collections::BTreeSet;
 
 use muster_base::{
-    ids::{AssessmentId, NodeId, OptionId, ReviewId},
+    ids::{CheckId, FileId, MemberId, Name, NodeId, OptionId, ReviewId},
     time::Date,
 };
-use muster_scoring::answer::{
-    Answer, AnswerBasis, AnswerValue,
-    evidence::Evidence,
-    judgement::{Check, CheckMethod, JudgementKey, JudgementValue},
+use muster_scoring::{
+    answer::{
+        Answer, AnswerBasis, AnswerValue,
+        evidence::Evidence,
+        judgement::{Check, CheckMethod},
+    },
+    framework::Framework,
 };
+use serde::{Deserialize, Serialize};
 
-use super::{MAX_JUDGEMENT_TEXT, judge::prepare_changed};
+use super::MAX_JUDGEMENT_TEXT;
 use crate::{
     content::{
-        action::{FollowUpKey, FollowUpValue},
-        check::CheckStage,
+        check::{CheckFile, CheckLog, CheckRecord, LoggedCheck},
         edit::Edit,
     },
     findings::prepare_follow_up,
@@ -23,10 +28,24 @@ use crate::{
         Permission,
         refusal::{LimitedText, Refusal},
     },
-    snapshot::{Review, Workspace},
+    snapshot::findings::{FindingList, ListedFinding},
 };
 
-/// Records the user's own rating of a question. It replaces an earlier check.
+/// The relation of a check to the others of its question. Only the user knows it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CheckRelation {
+    /// The user hasn't said. That is enough while no other check stands.
+    #[default]
+    Unstated,
+    /// It examines something else, so the others still stand.
+    Further,
+    /// It examines the same thing as these.
+    Retest(BTreeSet<CheckId>),
+    /// It is this check, with other content.
+    Correction(CheckId),
+}
+
+/// Records what the user has tested or seen. The same author, day and words correct a check.
 ///
 /// # Errors
 ///
@@ -34,7 +53,8 @@ use crate::{
 /// - [`Refusal::Answer`] if the level, date or evidence would be invalid in an answer
 /// - [`Refusal::IncompleteCheck`] if `seen` is blank or the option isn't a level, and
 ///   [`Refusal::TooLong`] for `seen`
-/// - [`Refusal::CheckSuperseded`] if the date is too early
+/// - [`Refusal::RetestUnstated`] or [`Refusal::NoCheck`] for the relation
+/// - [`Refusal::CheckSuperseded`] if it is older than a check that it retests
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordCheck {
     /// The review in which it counts. If that is finished, it counts in the next one that isn't.
@@ -47,184 +67,210 @@ pub struct RecordCheck {
     pub seen: String,
     /// Day of the examination; not in the future.
     pub date: Date,
-    /// Attached files and references.
-    pub evidence: Vec<Evidence>,
+    pub relation: CheckRelation,
+    /// The files to add.
+    pub files: Vec<CheckFile>,
+    /// The evidence that a correction takes out.
+    pub removed: Vec<Evidence>,
 }
 
 impl RecordCheck {
-    /// Returns the user's check of `question` that a new one would overwrite, in order to change
-    /// it.
-    pub fn own(
-        workspace: &Workspace,
+    /// Returns the intent for a test without files, and without a relation.
+    pub fn new(
         review: ReviewId,
-        question: &NodeId,
-    ) -> Result<Self, Refusal> {
-        let stored = CheckPlace::new(workspace, review, question)?.own;
-        let Check { level, method, seen, date, evidence, .. } =
-            stored.filter(|it| Some(it.by) == workspace.me).ok_or(Refusal::IncompleteCheck)?;
-        Ok(Self { review, question: question.clone(), level, method, seen, date, evidence })
+        question: NodeId,
+        level: OptionId,
+        seen: String,
+        date: Date,
+    ) -> Self {
+        Self {
+            review,
+            question,
+            level,
+            method: CheckMethod::Tested,
+            seen,
+            date,
+            relation: CheckRelation::Unstated,
+            files: Vec::new(),
+            removed: Vec::new(),
+        }
     }
+
+    /// Returns a correction of `logged` that changes nothing yet.
+    pub fn correction(review: ReviewId, logged: &LoggedCheck) -> Self {
+        let Check { level, method, seen, date, .. } = logged.check.clone();
+        Self {
+            method,
+            relation: CheckRelation::Correction(logged.id),
+            ..Self::new(review, logged.question.clone(), level, seen, date)
+        }
+    }
+
+    /// Returns whether `me` has to say if it is a retest: it is new, and another check stands.
+    pub fn needs_relation(&self, log: &CheckLog, me: Option<MemberId>) -> bool {
+        me.is_some_and(|me| self.corrected(log, me) == Ok(None))
+            && log.standing(&self.question).next().is_some()
+    }
+
+    /// Returns the stored check that this one corrects, if any.
+    fn corrected<'a>(
+        &self,
+        log: &'a CheckLog,
+        me: MemberId,
+    ) -> Result<Option<&'a LoggedCheck>, Refusal> {
+        let mut stored = log.of_question(&self.question).iter().filter(|it| !it.is_withdrawn());
+        if let CheckRelation::Correction(id) = self.relation {
+            return stored.find(|it| it.id == id).map(Some).ok_or(Refusal::NoCheck);
+        }
+        Ok(stored.rfind(|it| {
+            it.check.by == me && it.check.date == self.date && it.check.seen == self.seen.trim()
+        }))
+    }
+
+    /// Returns its content, with the `evidence` that is stored already.
+    fn checked_content(
+        &self,
+        context: &IntentContext<'_>,
+        framework: &Framework,
+        by: MemberId,
+        mut evidence: Vec<Evidence>,
+    ) -> Result<Check, Refusal> {
+        let Self { question, level, method, date, .. } = self;
+        evidence.retain(|it| !self.removed.contains(it));
+        // Level, date and evidence follow the rules for an answer. Ids and keys have fixed lengths.
+        let files =
+            self.files.iter().map(|it| it.to_evidence(FileId::from_bytes([0; 32]), [0; 32]));
+        let answer = Answer {
+            basis: AnswerBasis::Tested(*date),
+            evidence: evidence.iter().cloned().chain(files).collect(),
+            ..Answer::new(AnswerValue::Option(level.clone()))
+        };
+        check_answer(framework, question, &answer, context.today)?;
+        let scale = framework.node(question).and_then(|it| framework.scale_of(it));
+        let seen = self.seen.trim().to_owned();
+        if seen.is_empty() || scale.and_then(|it| it.level_number(level)).is_none() {
+            return Err(Refusal::IncompleteCheck);
+        }
+        LimitedText::Finding.check_length(&seen, MAX_JUDGEMENT_TEXT)?;
+        Ok(Check { level: level.clone(), method: *method, seen, date: *date, by, evidence })
+    }
+
+    /// Prepares the check. With a `finding`, it belongs to that one.
+    pub(crate) fn prepare_for(
+        &self,
+        context: &IntentContext<'_>,
+        finding: Option<&Name>,
+    ) -> Result<Changeset, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(Permission::Judge)?;
+        let me = workspace.me.ok_or(Refusal::NotAdmitted)?;
+        let review = workspace.review(self.review)?;
+        let (assessment, place) = workspace.place_for_check(review);
+        let framework = workspace.planning_framework(assessment)?;
+        let log = workspace.check_log(assessment);
+        let others = log.of_question(&self.question);
+        let list = workspace.findings(review);
+
+        let corrected = self.corrected(&log, me)?;
+        let (id, mut record) = if let Some(stored) = corrected {
+            let Check { by, evidence, .. } = stored.check.clone();
+            let check = self.checked_content(context, framework, by, evidence)?;
+            let mut record = CheckRecord { check, ..stored.record.clone() };
+            if by != me && (record != stored.record || !self.files.is_empty()) {
+                record.corrected_by = Some(me);
+            }
+            (stored.id, record)
+        } else {
+            let check = self.checked_content(context, framework, me, Vec::new())?;
+            if self.relation == CheckRelation::Unstated && self.needs_relation(&log, Some(me)) {
+                return Err(Refusal::RetestUnstated);
+            }
+            let position = others.iter().map(|it| it.position).max().unwrap_or(0).saturating_add(1);
+            let id = log.free_id(&self.question, &check);
+            (id, CheckRecord::new(self.question.clone(), check, place, position))
+        };
+        if let CheckRelation::Retest(retested) = &self.relation {
+            // A check can't retest itself, or one that follows it.
+            let is_earlier =
+                |it: &&LoggedCheck| it.id != id && log.retested_by(it).all(|it| it.id != id);
+            for wanted in retested {
+                let found = others.iter().find(|it| it.id == *wanted && !it.is_withdrawn());
+                record.retests.extend(
+                    Some(found.ok_or(Refusal::NoCheck)?).filter(is_earlier).map(|it| it.id),
+                );
+            }
+        }
+        if others.iter().any(|it| record.retests.contains(&it.id) && it.check.date > self.date) {
+            return Err(Refusal::CheckSuperseded);
+        }
+        let is_unchanged = corrected.is_some_and(|it| it.record == record) && finding.is_none();
+        if is_unchanged && self.files.is_empty() {
+            return Ok(Changeset::default());
+        }
+
+        let owner = finding_for(&list, id, &record);
+        // A proposal follows its checks. One that is retested is taken, so that it doesn't vanish.
+        let taken = owner.filter(|it| {
+            it.is_proposed
+                && it.change.is_none()
+                && corrected.is_none()
+                && !record.retests.is_empty()
+        });
+        let stored = owner.filter(|it| !it.is_proposed || it.change.is_some()).or(taken);
+        record.finding = finding.or(stored.map(|it| &it.id)).cloned().or(record.finding);
+        let mut edits =
+            vec![Edit::FollowUp { assessment, entries: vec![record.into_follow_up(id)] }];
+        if let Some(proposal) = taken.filter(|_| finding.is_none()) {
+            let entries = proposal.entries_to_keep(&list.occasion(Some(me), context.today));
+            edits.push(Edit::FollowUp {
+                assessment: list.assessment,
+                entries: Vec::from_iter(entries),
+            });
+        }
+        Ok(Changeset::new(context, edits).with_files(id, &self.files))
+    }
+}
+
+/// Returns the finding of the check `id`: its present one, that of a check that it retests, or for a
+/// new check one that waits for it.
+fn finding_for<'a>(
+    list: &'a FindingList<'_>,
+    id: CheckId,
+    record: &CheckRecord,
+) -> Option<&'a ListedFinding> {
+    let known = [id].iter().chain(&record.retests).find_map(|it| list.finding_of_check(*it));
+    known.or_else(|| {
+        list.finding_to_join(&record.question).filter(|_| list.checks.get(id).is_none())
+    })
 }
 
 impl Intent for RecordCheck {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let Self { review, question, level, method, seen, date, evidence } = self.clone();
-        context.workspace.may(Permission::Judge)?;
-        let place = CheckPlace::new(context.workspace, review, &question)?;
-        let framework = context.workspace.planning_framework(place.assessment)?;
-        // Level, date and evidence follow the rules for an answer.
-        let answer = Answer {
-            basis: AnswerBasis::Tested(date),
-            evidence,
-            ..Answer::new(AnswerValue::Option(level.clone()))
-        };
-        check_answer(framework, &question, &answer, context.today)?;
-        let scale = framework.node(&question).and_then(|it| framework.scale_of(it));
-        let seen = seen.trim().to_owned();
-        if seen.is_empty() || scale.and_then(|it| it.level_number(&level)).is_none() {
-            return Err(Refusal::IncompleteCheck);
-        }
-        LimitedText::Finding.check_length(&seen, MAX_JUDGEMENT_TEXT)?;
-        let by = context.workspace.me.ok_or(Refusal::NotAdmitted)?;
-        let check = Check { level, method, seen, date, by, evidence: answer.evidence };
-        // With other words and another day it is a further check, and no correction of the stored
-        // one.
-        let replaced = place.own.as_ref().filter(|it| it.date != date && it.seen != check.seen);
-        if replaced.or(place.earlier.as_ref()).is_some_and(|it| it.date > date) {
-            return Err(Refusal::CheckSuperseded);
-        }
-        let kept = if replaced.is_some() {
-            place.take_proposal(context).then(place.keep_replaced(context, replaced.cloned()))
-        } else {
-            Changeset::default()
-        };
-        Ok(place.prepare(context, Some(check))?.then(kept))
+        self.prepare_for(context, None)
     }
 }
 
-/// Withdraws the latest check of a question. If it was made in or after the latest review, the one
-/// that it replaced returns.
+/// Withdraws a check. It stays in the record, and the checks that it retested stand again.
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::Judge`].
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// The refusals of [`Permission::Judge`], and [`Refusal::NoCheck`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WithdrawCheck {
     /// See [`RecordCheck::review`].
     pub review: ReviewId,
-    pub question: NodeId,
+    pub id: CheckId,
 }
 
 impl Intent for WithdrawCheck {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        context.workspace.may(Permission::Judge)?;
-        let place = CheckPlace::new(context.workspace, self.review, &self.question)?;
-        if place.own.is_none() && place.earlier.is_none() {
-            return Ok(Changeset::default());
-        }
-        let stored = context
-            .workspace
-            .plans
-            .get(&place.assessment)
-            .and_then(|it| it.follow_ups.get(&place.replaced_key()));
-        let replaced = if let Some(FollowUpValue::Check(it)) = stored
-            && place.own.is_some()
-        {
-            it.clone()
-        } else {
-            None
-        };
-        Ok(place.prepare(context, replaced)?.then(place.keep_replaced(context, None)))
-    }
-}
-
-/// The place in which a check of one question is stored today.
-struct CheckPlace<'a> {
-    /// The review in which it is made; or after which, if that is finished.
-    review: &'a Review,
-    assessment: AssessmentId,
-    question: &'a NodeId,
-    /// The check that is stored there.
-    own: Option<Check>,
-    /// The check from before, unless it was replaced or withdrawn.
-    earlier: Option<Check>,
-}
-
-impl<'a> CheckPlace<'a> {
-    fn new(
-        workspace: &'a Workspace,
-        shown: ReviewId,
-        question: &'a NodeId,
-    ) -> Result<Self, Refusal> {
-        let shown = workspace.review(shown)?;
-        let review = if shown.can_be_amended() { shown } else { workspace.newest_review(shown) };
-        let mut place =
-            Self { review, assessment: review.assessment, question, own: None, earlier: None };
-        if review.can_be_amended() {
-            place.own =
-                review.check_of(question).filter(|_| review.has_new_check(question)).cloned();
-            place.earlier = review.earlier_check(question).cloned();
-        } else {
-            place.assessment = workspace.planned_in(review);
-            match workspace.latest_checks(place.assessment).remove(question) {
-                Some(it) if it.review == review.id && it.stage == CheckStage::After => {
-                    place.own = Some(it.check);
-                }
-                latest => place.earlier = latest.map(|it| it.check),
-            }
-        }
-        Ok(place)
-    }
-
-    fn replaced_key(&self) -> FollowUpKey {
-        FollowUpKey::ReplacedCheck {
-            review: self.review.id,
-            question: self.question.clone(),
-            is_after_review: !self.review.can_be_amended(),
-        }
-    }
-
-    fn keep_replaced(&self, context: &IntentContext<'_>, check: Option<Check>) -> Changeset {
-        prepare_follow_up(
-            context,
-            self.assessment,
-            self.replaced_key(),
-            check.map(|it| FollowUpValue::Check(Some(it))),
-        )
-    }
-
-    /// Takes the finding that is proposed for the stored check, so that a retest doesn't make it
-    /// vanish.
-    fn take_proposal(&self, context: &IntentContext<'_>) -> Changeset {
-        let list = context.workspace.findings(self.review);
-        let proposal = list.findings.iter().find(|it| {
-            it.is_proposed && it.change.is_none() && it.questions.contains(self.question)
-        });
-        let Some(finding) = proposal else { return Changeset::default() };
-        let entries = Vec::from_iter(
-            finding.entries_to_keep(&list.occasion(context.workspace.me, context.today)),
-        );
-        Changeset::new(context, vec![Edit::FollowUp { assessment: list.assessment, entries }])
-    }
-
-    /// Prepares storing `check`, or a withdrawal for `None`.
-    fn prepare(
-        &self,
-        context: &IntentContext<'_>,
-        check: Option<Check>,
-    ) -> Result<Changeset, Refusal> {
-        let has_value = check.is_some() || self.own.is_none();
-        if self.review.can_be_amended() {
-            let value = check.map_or(JudgementValue::Removed, JudgementValue::Check);
-            let key = JudgementKey::Check(self.question.clone());
-            return prepare_changed(context, self.review, vec![(key, has_value.then_some(value))]);
-        }
-        let key = FollowUpKey::Check(self.review.id, self.question.clone());
-        Ok(prepare_follow_up(
-            context,
-            self.assessment,
-            key,
-            has_value.then_some(FollowUpValue::Check(check)),
-        ))
+        let workspace = context.workspace;
+        workspace.may(Permission::Judge)?;
+        let (assessment, place) = workspace.place_for_check(workspace.review(self.review)?);
+        let log = workspace.check_log(assessment);
+        let stored = log.get(self.id).filter(|it| !it.is_withdrawn()).ok_or(Refusal::NoCheck)?;
+        let record = CheckRecord { withdrawn: Some(place), ..stored.record.clone() };
+        let (key, value) = record.into_follow_up(self.id);
+        Ok(prepare_follow_up(context, assessment, key, value))
     }
 }

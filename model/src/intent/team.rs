@@ -28,7 +28,7 @@ impl Changeset {
     /// Returns the edits that follow from an invitation for a new respondent with `dimensions`.
     pub(crate) fn for_newcomer(context: &IntentContext<'_>, dimensions: &[NodeId]) -> Self {
         let edits = edits_for(context, |it| asks_newcomer(context.workspace, it, dimensions));
-        Self { implied: edits.len(), edits, cautions: Vec::new() }
+        Self { implied: edits.len(), edits, ..Self::default() }
     }
 
     /// Returns the estimate that asks all questions from now on, although the user didn't request
@@ -65,7 +65,7 @@ fn asks_other(workspace: &Workspace, review: &Review, edit: &Edit) -> bool {
     } else if let Edit::Assign { review: id, member, add, .. } = edit {
         *id == review.id && Some(*member) != workspace.me && !add.is_empty()
     } else if let Edit::Set { review: Some(id), settings, .. } = edit {
-        // The colleagues of an estimate from 0.4.0 get the further questions.
+        // A stored estimate may have colleagues already, who get the further questions.
         *id == review.id
             && settings.contains(&Setting::Baselines(BTreeSet::new()))
             && workspace.is_team_estimate(review)

@@ -18,7 +18,7 @@ use crate::{
         op::{DeviceCard, Role, Secrecy},
     },
     rights::refusal::Refusal,
-    snapshot::{Review, ReviewContent, Workspace},
+    snapshot::{Review, ReviewContent, Workspace, reports::PastReports},
 };
 
 /// 2026-11-21 09:00 UTC.
@@ -53,6 +53,7 @@ impl TestWorkspace {
             frameworks: BTreeMap::new(),
             assessments: BTreeMap::new(),
             erased_reviews: [].into(),
+            reports: PastReports::default(),
             settings: BTreeMap::new(),
             plans: BTreeMap::new(),
             reviews: BTreeMap::new(),

@@ -8,7 +8,7 @@ use crate::{
     content::{
         action::{
             self, Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState,
-            PlanError,
+            Estimate, PlanError,
         },
         edit::Edit,
     },
@@ -167,6 +167,24 @@ impl Intent for ChangeActions {
         let mut edits = vec![Edit::Plan { assessment, entries }];
         edits.extend(self.keep_findings(context));
         Ok(Changeset::new(context, edits))
+    }
+}
+
+/// Changes actions like [`ChangeActions`], from a table. The dates of new actions are their first
+/// ones.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ImportActions(pub ChangeActions);
+
+impl Intent for ImportActions {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let changeset = self.0.prepare(context)?;
+        let assessment = self.0.assessment;
+        let plan = context.workspace.plans.get(&assessment).map(AsRef::as_ref);
+        let entries = Estimate::of_imported(plan, &self.0.entries);
+        if entries.is_empty() {
+            return Ok(changeset);
+        }
+        Ok(changeset.then(Changeset::new(context, vec![Edit::FollowUp { assessment, entries }])))
     }
 }
 

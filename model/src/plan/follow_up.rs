@@ -1,5 +1,5 @@
-//! Work between two reviews: completing routines, writing the summary, and asking management for a
-//! decision.
+//! Work between two reviews: completing routines, writing the summary, asking management for a
+//! decision, and remembering an update.
 
 use muster_base::{
     exact::Exact,
@@ -12,7 +12,7 @@ use super::ChangeActions;
 use crate::{
     content::action::{
         ActionEntry, DecisionRequest, FollowUpKey, FollowUpValue, MAX_PARAGRAPH, MAX_REQUEST,
-        PlanError, ReviewInterval, Routine, WrittenSummary,
+        PlanError, ReviewInterval, Routine, SavedUpdate, WrittenSummary,
     },
     findings::{MAX_JUDGEMENT_TEXT, prepare_follow_up},
     intent::{Changeset, Intent, IntentContext},
@@ -192,6 +192,32 @@ impl Intent for RequestDecision {
         let value =
             (!text.is_empty()).then_some(FollowUpValue::Request(DecisionRequest { text, day }));
         Ok(prepare_follow_up(context, assessment, FollowUpKey::Request(self.review), value))
+    }
+}
+
+/// Remembers that today's update of a signed review was saved, so that it can be printed again.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::ChangePlan`], and [`Refusal::NotFinished`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RecordUpdate(pub ReviewId);
+
+impl Intent for RecordUpdate {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(Permission::ChangePlan)?;
+        let review = workspace.review(self.0)?;
+        if review.can_be_amended() {
+            return Err(Refusal::NotFinished);
+        }
+        let mut dossiers = (*workspace.reports.heads).clone();
+        dossiers.retain(|id, _| [review.assessment, workspace.planned_in(review)].contains(id));
+        let newest = workspace.newest_review(review).id;
+        let update =
+            SavedUpdate { day: context.today, version: review.version(), newest, dossiers };
+        let key = FollowUpKey::Update(review.id, context.now);
+        Ok(prepare_follow_up(context, review.assessment, key, Some(FollowUpValue::Update(update))))
     }
 }
 

@@ -144,10 +144,13 @@ impl Workspace {
                 }));
             }
             for (key, it) in judgement {
-                let has_equal_checks = matches!(key, JudgementKey::Check(question) if !review.has_rival_checks(question));
-                if !has_equal_checks
-                    && !matches!(key, JudgementKey::Carried(_) | JudgementKey::FindingNumbers)
-                {
+                // Rival checks of older formats are read as separate checks.
+                if !matches!(
+                    key,
+                    JudgementKey::Check(_)
+                        | JudgementKey::Carried(_)
+                        | JudgementKey::FindingNumbers
+                ) {
                     rivals.extend(rival_settings(review, it, |value| Setting::Judgement {
                         key: key.clone(),
                         value,

@@ -18,7 +18,7 @@ use crate::{
     snapshot::{Review, Workspace, basis::deciding_essentials, checks::CheckReason},
 };
 
-/// Signs the result that the snapshot shows, and closes the review. Other members can still sign
+/// Signs the result and the plan that the snapshot shows, and closes the review. Other members can still sign
 /// afterwards.
 ///
 /// Its cautions come in the order of their weight.
@@ -66,6 +66,7 @@ impl Intent for FinishReview {
         awaited.retain(|it| workspace.me != Some(*it) && review.state == ReviewState::Open);
         awaited.retain(|it| workspace.request_of(*it).is_none());
         Ok(Changeset::new(context, edits)
+            .expecting_plan(workspace, workspace.planned_in(review))
             .with_cautions(marked.map(Caution::UnapprovedDevice))
             .with_cautions(about(awaited, Caution::UnsubmittedAtClosing))
             .with_cautions(unsettled_at_closing(workspace, review))
@@ -94,7 +95,7 @@ fn unsettled_question(
         return disputed.next().map(|_| Caution::SkipsDiscussion);
     }
     let mut doubted = review.doubted_checks(framework).into_iter();
-    if let Some((question, _)) = doubted.find(|&(_, reason)| reason <= CheckReason::OutvotedTest) {
+    if let Some((question, _)) = doubted.find(|&(_, reason)| reason == CheckReason::OutvotedTest) {
         return Some(Caution::NeedsCheck(review.id, question));
     }
     if let Some(it) = disputed.next() {

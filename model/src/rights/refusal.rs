@@ -39,8 +39,18 @@ pub enum Refusal {
     NeedsRetest,
     /// A finding would be fixed by a retest that found no more than before.
     RetestNoBetter,
-    /// A check is older than the one of an earlier review that it would replace.
+    /// A retest is older than the check that it would replace.
     CheckSuperseded,
+    /// The question has a standing check, and the user hasn't said whether the new one retests it.
+    RetestUnstated,
+    /// The question has no such check, or it was withdrawn.
+    NoCheck,
+    /// A finding of the last signed report would be deleted without a reason.
+    WithdrawnWithoutReason,
+    /// An acceptance would end before today.
+    AcceptanceEnded,
+    /// The plan has changed since the user saw it, so it isn't signed.
+    PlanMoved,
     /// A risk is accepted without management's response.
     AcceptedWithoutResponse,
     /// The finding has an open action with the same title.

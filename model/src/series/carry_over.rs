@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::ids::{ActionId, MemberId, NodeId};
+use muster_base::ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId};
 use muster_scoring::{
     answer::{
         Answer, AnswerValue,
@@ -20,8 +20,8 @@ use crate::{
     content::{
         action::{
             Action, ActionEntry, ActionField, ActionOrigin, ActionPlan, FollowUpEntry, FollowUpKey,
-            FollowUpValue,
         },
+        check::{CheckPlace, LoggedCheck},
         finding::FindingRecord,
         last_ratings::{LastRating, LastRatings},
     },
@@ -185,15 +185,34 @@ impl Workspace {
                 record.questions.iter().filter_map(|it| successors.get(it).cloned()).collect();
             entries.push(record.into_follow_up(id));
         }
-        for (question, latest) in list.checks {
-            if let Some(successor) = successors.get(&question) {
-                entries.push((
-                    FollowUpKey::Check(latest.review, successor.clone()),
-                    Some(FollowUpValue::Check(Some(latest.check))),
-                ));
-            }
-        }
         entries
+            .extend(list.checks.all().map(|it| migrate_check(it, &successors, to, list.newest.id)));
+        entries
+    }
+
+    /// Returns the checks that a facilitator recorded without knowing of a new edition, each with the
+    /// assessment of that edition, which lacks them.
+    pub fn stranded_checks(&self) -> Vec<(AssessmentId, FollowUpEntry)> {
+        let mut found = Vec::new();
+        for (id, plan) in self.plans.iter().filter(|(_, it)| !it.checks.records.is_empty()) {
+            let Some(old) = self.assessments.get(id) else { continue };
+            let new = self.latest_in_series(old);
+            // Its review was written after its copies, so those have arrived too.
+            let last = self.last_review(new).filter(|it| it.assessment == new.id && new.id != *id);
+            let frameworks = [old, new].map(|it| self.frameworks.get(&it.framework));
+            let (Some(last), [Some(from), Some(to)]) = (last, frameworks) else { continue };
+            let is_copied =
+                |id| self.plans.get(&new.id).is_some_and(|it| it.checks.records.contains_key(id));
+            let missing: Vec<_> = plan.checks.records.keys().filter(|it| !is_copied(it)).collect();
+            if missing.is_empty() {
+                continue;
+            }
+            let successors = crate::editions::unique_successors(from, to);
+            let log = self.check_log(*id);
+            let checks = missing.into_iter().filter_map(|it| log.get(*it));
+            found.extend(checks.map(|it| (new.id, migrate_check(it, &successors, to, last.id))));
+        }
+        found
     }
 
     /// Returns the last ratings of `earlier`, as far as they fit the framework `to`.
@@ -221,6 +240,25 @@ impl Workspace {
         assigned.retain(|(member, _)| self.may_be_assigned(*member).is_ok());
         assigned
     }
+}
+
+/// Returns the entry that stores `check` for the framework `to`, which follows the review `last`.
+fn migrate_check(
+    check: &LoggedCheck,
+    successors: &BTreeMap<NodeId, NodeId>,
+    to: &Framework,
+    last: ReviewId,
+) -> FollowUpEntry {
+    let mut record = check.record.clone();
+    match successors.get(&record.question) {
+        Some(successor) => record.question = successor.clone(),
+        // Its id now stands for a question that it didn't examine.
+        None if to.node(&record.question).is_some() => {
+            record.withdrawn.get_or_insert(CheckPlace::after(last));
+        }
+        None => {}
+    }
+    record.into_follow_up(check.id)
 }
 
 /// Fills the empty texts of `record` with those of its check and its `question`.

@@ -23,7 +23,10 @@ use muster_scoring::{
 };
 
 use crate::{
-    content::retrospect::{Cause, Causes, MovedQuestion},
+    content::{
+        check::{CheckLog, CheckState},
+        retrospect::{Cause, Causes, MovedQuestion},
+    },
     editions,
     snapshot::{Review, Workspace},
 };
@@ -44,6 +47,8 @@ pub struct ComparedAnswers<'a> {
     pub is_imported: bool,
     /// The questions whose ratings are the lead's judgement.
     pub judgements: &'a BTreeSet<NodeId>,
+    /// All checks up to the end of the review.
+    pub checks: &'a CheckLog,
 }
 
 impl<'a> ComparedAnswers<'a> {
@@ -62,6 +67,7 @@ impl<'a> ComparedAnswers<'a> {
             recalculated: review.differing_result(),
             is_imported: review.is_imported(),
             judgements,
+            checks: &review.earlier.log,
         })
     }
 
@@ -215,6 +221,27 @@ struct SharedQuestion<'a> {
     /// Number of its level after the steps so far.
     level: Exact,
     later_answers: Arc<QuestionAnswers>,
+    /// Whether a retest led from the earlier review's check to the later one's.
+    is_retested: bool,
+}
+
+/// Returns whether retests explain the difference between the checks that count for a question. A
+/// test of something else compares unlike with unlike.
+fn is_retested(reviews: [ComparedAnswers<'_>; 2], ids: [&NodeId; 2], scale: &Scale) -> bool {
+    let [before, after] = reviews;
+    let [was, id] = ids;
+    let Some(old) = before.inputs.checks.get(was) else { return false };
+    let Some(new) = after.inputs.checks.get(id).and_then(|it| after.checks.find(id, it)) else {
+        return false;
+    };
+    if new.is_legacy {
+        // Older formats knew only retests, and a new edition kept only the last one.
+        true
+    } else if scale.level_number(&new.check.level) < scale.level_number(&old.level) {
+        after.checks.retested_by(new).any(|it| before.checks.find(was, &it.check).is_some())
+    } else {
+        after.checks.find(id, old).is_some_and(|it| it.state == CheckState::Retested)
+    }
 }
 
 /// Inputs on their way from the earlier review to the later one.
@@ -254,7 +281,8 @@ impl<'a> Transition<'a> {
                 set_entry(&mut inputs.kept_ratings, &id, old.kept_ratings.get(&was));
                 set_entry(&mut inputs.imported.questions, &id, old.imported.questions.get(&was));
                 let later_answers = after.inputs.answers.get(&id).cloned().unwrap_or_default();
-                shared.push(SharedQuestion { id, scale, level, later_answers });
+                let is_retested = is_retested([before, after], [&was, &id], scale);
+                shared.push(SharedQuestion { id, scale, level, later_answers, is_retested });
             }
         }
         let mut causes = Causes { compared: shared.len(), ..Causes::default() };
@@ -406,8 +434,10 @@ impl<'a> Transition<'a> {
     }
 
     fn repeat_checks(&mut self) {
-        for (id, check) in &mut self.inputs.checks {
-            if let Some(later) = self.after.inputs.checks.get(id) {
+        for SharedQuestion { id, .. } in self.shared.iter().filter(|it| it.is_retested) {
+            if let Some((check, later)) =
+                self.inputs.checks.get_mut(id).zip(self.after.inputs.checks.get(id))
+            {
                 check.clone_from(later);
             }
         }

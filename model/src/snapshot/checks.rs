@@ -1,19 +1,18 @@
 //! The checks of a review, and the questions that deserve one. [`rating`](super::rating) decides
 //! which checks count.
 
+use std::sync::Arc;
+
 use muster_base::ids::{AssessmentId, MemberId, NodeId, ReviewId};
 use muster_scoring::{
     advice::{self, QuestionStanding},
-    answer::{
-        Answer, AnswerBasis,
-        judgement::{Check, JudgementKey, JudgementValue},
-    },
+    answer::{Answer, AnswerBasis, judgement::Check},
     framework::Framework,
 };
 use serde::Serialize;
 
 use super::{Review, Workspace};
-use crate::content::check::LatestChecks;
+use crate::content::check::{CheckLog, CheckPlace};
 
 /// Maximum number of suggestions: about a day's work.
 const MAX_SUGGESTED: usize = 10;
@@ -22,8 +21,6 @@ const MAX_SUGGESTED: usize = 10;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CheckReason {
-    /// It was checked on two devices at the same time.
-    Conflict,
     /// A respondent reports a test that found less than the rating.
     OutvotedTest,
     /// An answer has changed since its check.
@@ -35,21 +32,36 @@ pub enum CheckReason {
 }
 
 impl Workspace {
-    /// Returns the latest check of each question in the plan of `assessment`, whether or not a
-    /// review has counted it yet.
-    pub fn latest_checks(&self, assessment: AssessmentId) -> LatestChecks {
+    /// Returns the checks in the plan of `assessment`, whether or not a review has counted them
+    /// yet.
+    pub fn check_log(&self, assessment: AssessmentId) -> Arc<CheckLog> {
+        if let Some(log) = self.reports.shown.as_ref().and_then(|it| it.checks.as_ref()) {
+            return Arc::clone(log);
+        }
         let framework =
             self.assessments.get(&assessment).and_then(|it| self.frameworks.get(&it.framework));
         let Some((plan, framework)) = self.plans.get(&assessment).zip(framework) else {
-            return LatestChecks::new();
+            return Arc::default();
         };
-        plan.checks.latest(framework, |review, _| self.ordinal_of(review))
+        Arc::new(plan.checks.log(framework, |it| self.ordinal_of(it.review)))
+    }
+
+    /// Returns the place of a check that is made while `review` is shown, and the assessment that
+    /// stores it. It counts in `review`; if that is finished, in the next one that isn't.
+    pub fn place_for_check(&self, review: &Review) -> (AssessmentId, CheckPlace) {
+        let review = if review.can_be_amended() { review } else { self.newest_review(review) };
+        if review.can_be_amended() {
+            (review.assessment, CheckPlace::during(review.id))
+        } else {
+            (self.planned_in(review), CheckPlace::after(review.id))
+        }
     }
 
     /// Returns the position of a review, also of one that was removed.
     pub fn ordinal_of(&self, review: ReviewId) -> Option<usize> {
         let removed = self.removed_reviews.get(&review).map(|it| it.ordinal);
-        self.reviews.get(&review).map(|it| it.ordinal).or(removed)
+        let dropped = self.reports.dropped_reviews.get(&review).copied();
+        self.reviews.get(&review).map(|it| it.ordinal).or(removed).or(dropped)
     }
 }
 
@@ -70,19 +82,6 @@ impl Review {
     /// Returns whether `question` was checked in this review.
     pub fn has_new_check(&self, question: &NodeId) -> bool {
         self.check_of(question).is_some() && self.earlier_check(question).is_none()
-    }
-
-    /// Returns whether concurrent checks of `question` in this review differ in more than their
-    /// authors.
-    pub(crate) fn has_rival_checks(&self, question: &NodeId) -> bool {
-        let Some(JudgementValue::Check(first)) =
-            self.settings.judged(&JudgementKey::Check(question.clone()))
-        else {
-            return false;
-        };
-        self.settings
-            .rival_checks(question)
-            .any(|it| *first != Check { by: first.by, ..it.clone() })
     }
 
     /// Returns the check of `question`, if one counts.
@@ -128,9 +127,7 @@ impl Review {
         }
         let doubt = |it: &QuestionStanding<'_>| {
             let id = &it.question.id;
-            let reason = if self.has_rival_checks(id) {
-                CheckReason::Conflict
-            } else if !self.outvoted_tests(it).is_empty() {
+            let reason = if !self.outvoted_tests(it).is_empty() {
                 CheckReason::OutvotedTest
             } else if self.contradicts_earlier_check(id) {
                 CheckReason::AnswerChanged

@@ -6,11 +6,7 @@ use muster_base::{
     ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId},
     time::Timestamp,
 };
-use muster_scoring::answer::{
-    AnswerState,
-    judgement::{Check, JudgementKey, JudgementValue},
-    setting::Setting,
-};
+use muster_scoring::answer::{AnswerState, judgement::Check, setting::Setting};
 
 use super::{LaneView, Review};
 use crate::{
@@ -68,20 +64,8 @@ pub enum SharedValue {
 impl SharedValue {
     /// Returns the check that it holds, with its question.
     pub fn as_check(&self) -> Option<(&NodeId, &Check)> {
-        match self {
-            Self::FollowUp(
-                FollowUpKey::Check(_, question),
-                Some(FollowUpValue::Check(Some(check))),
-            )
-            | Self::Setting(
-                _,
-                Setting::Judgement {
-                    key: JudgementKey::Check(question),
-                    value: Some(JudgementValue::Check(check)),
-                },
-            ) => Some((question, check)),
-            Self::Action(..) | Self::FollowUp(..) | Self::Setting(..) => None,
-        }
+        let Self::FollowUp(_, Some(FollowUpValue::CheckRecord(record))) = self else { return None };
+        Some((&record.question, &record.check))
     }
 }
 

@@ -1,10 +1,8 @@
 //! Corrections of finished reviews, and their effect on the rest of the series.
 
-use std::sync::Arc;
-
 use muster_base::ids::AssessmentId;
 
-use super::{Review, Workspace, signing::SignOff};
+use super::{Review, Workspace};
 
 impl Review {
     /// Returns the number of the current version, from 1.
@@ -28,33 +26,6 @@ impl Workspace {
     /// ascending order.
     pub fn earlier_versions(&self, review: &Review) -> Vec<usize> {
         (1..review.version()).filter(|it| self.signed_version(review, *it).is_some()).collect()
-    }
-
-    /// Returns the workspace with one of the [earlier versions](Self::earlier_versions) of `review`
-    /// in its place.
-    pub fn with_version(&self, review: &Review, version: usize) -> Option<Self> {
-        let mut signed = self.signed_version(review, version)?.clone();
-        signed.ordinal = review.ordinal;
-        signed.is_superseded = true;
-
-        let framework = self.framework_of(review)?;
-        let mut earlier = self.sign_off(review.id)?.earlier.get(..version)?.to_vec();
-        let mut signatures = earlier.pop()?;
-        for signature in &mut signatures {
-            signature.outdated =
-                signature.review.as_ref().is_some_and(|it| !it.has_same_result(&signed, framework));
-        }
-        let sign_off = SignOff { signatures, earlier, ..SignOff::default() };
-
-        let mut workspace = self.clone();
-        workspace.sign_offs.insert(review.id, sign_off.into());
-        // The version has the findings and actions that it was signed with.
-        workspace.plans.insert(review.assessment, signed.signed_plan.clone().unwrap_or_default());
-        workspace.reviews.retain(|_, it| {
-            it.ordinal < review.ordinal || !self.is_in_series(review, it.assessment)
-        });
-        workspace.reviews.insert(review.id, Arc::new(signed));
-        Some(workspace)
     }
 
     /// Returns one of the [earlier versions](Self::earlier_versions) of `review`, as it was signed.
@@ -87,7 +58,7 @@ impl Workspace {
             && self.reviews.values().all(|it| !self.is_in_series(it, assessment))
     }
 
-    fn is_in_series(&self, review: &Review, assessment: AssessmentId) -> bool {
+    pub(super) fn is_in_series(&self, review: &Review, assessment: AssessmentId) -> bool {
         let both = self.assessments.get(&review.assessment).zip(self.assessments.get(&assessment));
         both.is_some_and(|(one, other)| self.is_same_series(one, other))
     }

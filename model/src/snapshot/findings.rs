@@ -7,6 +7,7 @@
 //! **Invariant:** only a person changes the state of a stored finding, no finding changes a rating,
 //! and no proposal comes from hidden answers.
 
+mod checks;
 mod proposals;
 
 use std::{
@@ -17,7 +18,7 @@ use std::{
 };
 
 use muster_base::{
-    ids::{ActionId, AssessmentId, MemberId, Name, NodeId, OptionId},
+    ids::{ActionId, AssessmentId, CheckId, MemberId, Name, NodeId, OptionId},
     time::Date,
 };
 use muster_scoring::{
@@ -30,8 +31,11 @@ use muster_scoring::{
 use super::{Review, Workspace, format_3};
 use crate::{
     content::{
-        action::{Action, ActionPlan, FollowUpEntry, FollowUpKey, FollowUpValue, WrittenSummary},
-        check::{CheckOutcome, LatestChecks},
+        action::{
+            Action, ActionPlan, ActionState, FollowUpEntry, FollowUpKey, FollowUpValue,
+            WrittenSummary,
+        },
+        check::{CheckLog, CheckOutcome, LoggedCheck},
         finding::{FindingEntry, FindingField, FindingRecord, FindingState, Occasion, StateChange},
     },
     control::ReviewState,
@@ -48,9 +52,12 @@ pub struct ListedFinding {
     pub id: Name,
     /// Whether Muster proposes to open it, or to reopen it.
     pub is_proposed: bool,
-    /// The level at which its first question falls short now, if it does.
+    /// The level at which it falls short now, if it does: by its own checks, or else by its first
+    /// question.
     pub shortfall: Option<OptionId>,
-    /// The latest check of its first question.
+    /// Its own checks that aren't withdrawn, the earliest of each question first.
+    pub checks: Vec<LoggedCheck>,
+    /// The lowest of them that stands, and is about its first question.
     pub check: Option<Check>,
     /// Whether that check found a gap.
     pub has_failed_check: bool,
@@ -81,6 +88,7 @@ impl ListedFinding {
             id,
             is_proposed: false,
             shortfall: None,
+            checks: Vec::new(),
             check: None,
             has_failed_check: false,
             stored,
@@ -126,12 +134,9 @@ impl ListedFinding {
         [&self.title, &self.observation, &self.consequence].iter().all(|it| it.is_empty())
     }
 
-    /// Returns whether a check showed the fault.
-    pub fn is_from_check(&self) -> bool {
-        let opened_by_check =
-            self.opened.check.as_ref().is_some_and(|it| Some(&it.level) == self.level.as_ref());
-        self.has_failed_check
-            || (opened_by_check && self.check.is_some() && self.shortfall.is_none())
+    /// Returns whether it is a proposal to open a finding, and rests on no check.
+    pub(crate) fn is_mere_proposal(&self) -> bool {
+        self.is_proposed && self.change.is_none() && self.checks.is_empty()
     }
 
     /// Returns the entries that keep the finding as it is listed. Every edit of it writes them.
@@ -145,6 +150,7 @@ impl ListedFinding {
                 self.severity.max(self.stored.severity)
             },
             level: self.level.clone(),
+            claimed_checks: Some(self.claims()),
             ..self.stored.clone()
         };
         let mut entries = Vec::new();
@@ -161,7 +167,7 @@ impl ListedFinding {
         entries.into_iter().map(|it| it.into_follow_up(&self.id)).collect()
     }
 
-    /// Returns `now` with the latest check of this finding.
+    /// Returns `now` with the check of this finding.
     pub(crate) fn occasion(&self, now: &Occasion) -> Occasion {
         Occasion { check: self.check.as_ref().map(CheckOutcome::from), ..now.clone() }
     }
@@ -181,7 +187,8 @@ pub struct FindingList<'a> {
     pub findings: Vec<ListedFinding>,
     /// They keep their ids and numbers, and aren't proposed again for the same reason.
     pub deleted: Vec<ListedFinding>,
-    pub checks: LatestChecks,
+    /// All checks of the series.
+    pub checks: Arc<CheckLog>,
     /// The questions that fall short, the worst first.
     pub shortfalls: Vec<Shortfall>,
     /// The questions that have a rating or a later check.
@@ -190,8 +197,10 @@ pub struct FindingList<'a> {
     judged_subjects: BTreeSet<NodeId>,
     /// Those of them whose critics are silent, with no answer in their place.
     silenced_subjects: BTreeSet<NodeId>,
-    /// The questions whose latest check found a gap.
-    failed_checks: BTreeMap<NodeId, Severity>,
+    /// The checks whose level falls short, also those that no longer stand.
+    check_shortfalls: BTreeMap<CheckId, Shortfall>,
+    /// Whether it is the list of a signed report, which has no proposals and keeps its severities.
+    is_signed: bool,
 }
 
 impl Workspace {
@@ -210,15 +219,20 @@ impl Workspace {
             rated: self.rated_review(newest),
             findings,
             deleted,
-            checks: self.latest_checks(assessment),
+            checks: self.check_log(assessment),
             shortfalls: Vec::new(),
             known_subjects: BTreeMap::new(),
             judged_subjects: BTreeSet::new(),
             silenced_subjects: BTreeSet::new(),
-            failed_checks: BTreeMap::new(),
+            check_shortfalls: BTreeMap::new(),
+            is_signed: self.reports.shown.as_ref().is_some_and(|it| it.is_fixed),
         };
         list.separate_numbers();
-        list.add_proposals(self);
+        list.find_shortfalls(self);
+        list.assign_checks();
+        if !list.is_signed {
+            list.add_proposals(self);
+        }
         let framework = self.framework_of(newest);
         let mut findings = std::mem::take(&mut list.findings);
         for finding in &mut findings {
@@ -236,8 +250,8 @@ impl Workspace {
         list
     }
 
-    /// Returns the questions whose findings were fixed since the review before `review`. Their last
-    /// answers are out of date.
+    /// Returns the questions whose findings were fixed or reported done since the review before
+    /// `review`. Their last answers are out of date.
     pub fn questions_fixed_since_last(&self, review: &Review) -> BTreeSet<NodeId> {
         let Some((before, plan)) =
             self.review_before(review).zip(self.plans.get(&self.planned_in(review)))
@@ -250,7 +264,11 @@ impl Workspace {
                     || (occasion.review == before.id && occasion.is_after_review))
         };
         let mut findings = self.stored_findings(&self.review_series(review), plan);
-        findings.retain(|it| it.deleted.is_none() && it.change.as_ref().is_some_and(is_recent_fix));
+        findings.retain(|finding| {
+            let is_reported = plan.reported_done_on(finding).is_some_and(|it| it >= before.as_of);
+            finding.deleted.is_none()
+                && (is_reported || finding.change.as_ref().is_some_and(is_recent_fix))
+        });
         findings.into_iter().flat_map(|it| it.current.questions).collect()
     }
 
@@ -298,12 +316,8 @@ impl Workspace {
     /// Returns the assessment whose plan holds the findings, actions and checks of the series of
     /// `review`.
     pub fn planned_in(&self, review: &Review) -> AssessmentId {
-        match self.assessments.get(&review.assessment) {
-            Some(assessment) if review.is_unread() || !review.is_superseded => {
-                self.latest_in_series(assessment).id
-            }
-            Some(_) | None => review.assessment,
-        }
+        let assessment = self.assessments.get(&review.assessment);
+        assessment.map_or(review.assessment, |it| self.latest_in_series(it).id)
     }
 
     /// Returns the latest review in the series of `review`.
@@ -361,6 +375,24 @@ impl Workspace {
 }
 
 impl ActionPlan {
+    /// Returns the day on which the last work on an open `finding` was reported done; `None` while
+    /// some is open, or if no day is known.
+    fn reported_done_on(&self, finding: &ListedFinding) -> Option<Date> {
+        if !finding.state().is_open() {
+            return None;
+        }
+        let mut last = None;
+        for action in self.work().filter(|it| finding.is_addressed_by(it) && finding.has_in_row(it))
+        {
+            match action.status {
+                ActionState::Open | ActionState::InProgress => return None,
+                ActionState::Done(day) => last = last.max(day),
+                ActionState::Dropped(_) => {}
+            }
+        }
+        last
+    }
+
     fn finding_records(&self) -> impl Iterator<Item = (&Name, &FindingRecord)> {
         self.follow_ups.iter().filter_map(|entry| match entry {
             (
@@ -377,17 +409,25 @@ impl FindingList<'_> {
         self.findings.iter().find(|it| it.id == *id)
     }
 
-    /// Gives `finding` the latest level and check of its first question, and the severity that
-    /// follows from them.
+    /// Returns the day on which the last work on `finding` was reported done, if it is still open.
+    pub(crate) fn reported_done_on(&self, finding: &ListedFinding) -> Option<Date> {
+        self.plan.reported_done_on(finding)
+    }
+
+    /// Returns whether all work on `finding` was reported done, and no facilitator has reacted yet.
+    pub fn awaits_check(&self, finding: &ListedFinding) -> bool {
+        self.reported_done_on(finding) > finding.unchecked_on
+    }
+
+    /// Gives `finding` the severity that follows from its present level.
     fn add_present_state(&self, framework: Option<&Framework>, finding: &mut ListedFinding) {
         let Some(question) = finding.questions.first().cloned() else { return };
-        finding.shortfall = self.shortfall_of(&question).map(|it| it.level.clone());
-        finding.check = self.checks.get(&question).map(|it| it.check.clone());
-        finding.has_failed_check = self.failed_checks.contains_key(&question);
         if finding.state() == FindingState::Fixed {
             return;
         }
-        if !finding.has_own_severity {
+        // The signature stored the severity of each gap, and a later version may weigh it otherwise.
+        let is_stored = self.is_signed && finding.shortfall.is_some();
+        if !finding.has_own_severity && !is_stored {
             finding.current.severity = self.present_severity(finding);
         }
         // A fix starts from the lowest level, so that is the one to remember.
@@ -427,45 +467,6 @@ impl FindingList<'_> {
                 return id;
             }
         }
-    }
-
-    /// Returns the passed check that can serve as the retest of `finding`: it is new, and fixed no
-    /// other finding.
-    pub fn passed_retest<'f>(&self, finding: &'f ListedFinding) -> Option<&'f Check> {
-        let check = finding
-            .check
-            .as_ref()
-            .filter(|_| !finding.has_failed_check && finding.shortfall.is_none())?;
-        let outcome = Some(CheckOutcome::from(check));
-        let others = self
-            .findings
-            .iter()
-            .filter(|it| it.id != finding.id && it.questions.first() == finding.questions.first());
-        let is_used = others
-            .flat_map(|it| &it.change)
-            .any(|it| it.state == FindingState::Fixed && it.occasion.check == outcome);
-        (!is_used && finding.opened.check != outcome).then_some(check)
-    }
-
-    /// Returns whether a retest at `level` can fix `finding`. It has to be higher, unless another
-    /// finding keeps the level down.
-    pub(crate) fn may_be_fixed_at(
-        &self,
-        framework: &Framework,
-        finding: &ListedFinding,
-        level: &OptionId,
-    ) -> bool {
-        let mut others = self
-            .findings
-            .iter()
-            .filter(|it| it.id != finding.id && it.state() != FindingState::Fixed);
-        finding.is_improved_by(framework, level)
-            || others.any(|it| it.questions.first() == finding.questions.first())
-    }
-
-    /// Returns whether `finding` can be fixed only together with a new check.
-    pub fn needs_retest(&self, finding: &ListedFinding) -> bool {
-        finding.is_from_check() && self.passed_retest(finding).is_none()
     }
 
     /// Returns the occasion of a change that `by` makes on `day`.
@@ -518,19 +519,13 @@ impl FindingList<'_> {
 
     /// Returns the fields of `finding` as people have set them.
     pub(crate) fn without_proposal(&self, finding: &ListedFinding) -> FindingRecord {
-        let stored = FindingRecord { number: finding.number, ..finding.stored.clone() };
+        let claimed_checks = Some(finding.claims());
+        let stored =
+            FindingRecord { number: finding.number, claimed_checks, ..finding.stored.clone() };
         ListedFinding::new(finding.id.clone(), stored, &self.plan).current
     }
 
-    /// Returns the latest checks that found a gap, each with the severity of that gap.
-    pub fn checked_gaps(&self) -> BTreeMap<NodeId, (Check, Severity)> {
-        let with_check = |(question, severity): (&NodeId, &Severity)| {
-            Some((question.clone(), (self.checks.get(question)?.check.clone(), *severity)))
-        };
-        self.failed_checks.iter().filter_map(with_check).collect()
-    }
-
-    /// Returns whether the rating or the latest check of `question` is below its goal.
+    /// Returns whether the rating or a later check of `question` is below its goal.
     pub fn falls_short(&self, question: &NodeId) -> bool {
         self.shortfall_of(question).is_some()
     }
@@ -554,10 +549,19 @@ impl FindingList<'_> {
     /// Returns a record for a new finding about `questions`, with the severity that Muster
     /// suggests.
     pub(crate) fn new_record(&self, questions: Vec<NodeId>, now: Occasion) -> FindingRecord {
+        let shortfall = questions.first().and_then(|it| self.shortfall_of(it));
+        self.record_for(questions, shortfall, now)
+    }
+
+    fn record_for(
+        &self,
+        questions: Vec<NodeId>,
+        shortfall: Option<&Shortfall>,
+        now: Occasion,
+    ) -> FindingRecord {
         let mut record = FindingRecord::new(self.free_number(), now, questions);
-        let first = record.questions.first();
-        record.opened.check = first.and_then(|it| self.checks.get(it)).map(|it| (&it.check).into());
-        if let Some(shortfall) = first.and_then(|it| self.shortfall_of(it)) {
+        record.claimed_checks = Some(BTreeSet::new());
+        if let Some(shortfall) = shortfall {
             record.level = Some(shortfall.level.clone());
             record.severity = shortfall.severity;
             // Work that was planned for the gap before it had a finding is that finding's plan.
@@ -565,9 +569,7 @@ impl FindingList<'_> {
                 action.finding.is_none()
                     && !action.is_closed()
                     && action.node.as_ref() == Some(&shortfall.question)
-                    && self
-                        .finding_of(action)
-                        .is_none_or(|it| it.is_proposed && it.change.is_none())
+                    && self.finding_of(action).is_none_or(ListedFinding::is_mere_proposal)
             };
             record.unlinked_actions =
                 self.plan.work().filter(is_planned_for_gap).map(|it| it.id).collect();

@@ -5,8 +5,7 @@
 //! agreement is the team's answer. A lead's own answer to a question that only others were asked is
 //! a guess by another route: it supports nothing, and a rating that needs it is a judgement too.
 //!
-//! **Invariant:** this changes no rating and is stored nowhere, so older programs arrive at the
-//! same fingerprint.
+//! **Invariant:** this changes no rating and is stored nowhere.
 
 use std::collections::BTreeSet;
 

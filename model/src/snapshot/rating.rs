@@ -1,9 +1,9 @@
-//! The rule for a rating. It needs only this review, the latest check, and the previous review's
+//! The rule for a rating. It needs only this review, the lowest standing check, and the previous review's
 //! last ratings.
 //!
 //! 1. The framework combines the answers, unless the team agrees on a level. That lasts until an
 //!    answer changes. A first answer is a change; silence and “don't know” aren't.
-//! 2. A check outranks both, until it is repeated or they fall below it. The rating then follows
+//! 2. A check outranks both, until it is retested or they fall below it. The rating then follows
 //!    them, up to the check.
 //!
 //! **Invariant:** hidden answers end no agreement and no check, because that would disclose them.
@@ -18,7 +18,7 @@ use muster_base::{
 use muster_scoring::{
     answer::{
         Answer, AnswerValue,
-        judgement::{Check, ChosenLevels, JudgementKey, JudgementValue},
+        judgement::{Check, ChosenLevels},
     },
     framework::{Framework, Scale},
     score::{Rating, ScoringInputs, rate_questions},
@@ -27,21 +27,45 @@ use muster_scoring::{
 use super::{Review, Workspace};
 use crate::{
     content::{
-        check::{LatestChecks, lowest_check},
+        check::{CheckLog, CheckPlace},
         last_ratings::{BelowCheck, LastRating, LastRatings, LastingAgreement},
     },
     document::DossierView,
 };
 
-/// All that the ratings of a review take from the time before it.
+/// All that the ratings of a review take from checks, and from the time before it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct EarlierJudgement {
-    pub checks: LatestChecks,
+    /// The check that counted for each question when the review began.
+    pub checks: BTreeMap<NodeId, Check>,
+    /// The checks that took their place in the review: new ones, and those that a retest or a
+    /// withdrawal uncovered. `None` if none is left.
+    pub new_checks: BTreeMap<NodeId, Option<Check>>,
+    /// All checks up to the end of the review.
+    pub log: Arc<CheckLog>,
     /// The review that `ratings` come from.
     pub builds_on: Option<ReviewId>,
     pub ratings: LastRatings,
     /// Whether the review was finished without a signed copy, so that the rules of format 3 apply.
     pub is_format_3: bool,
+}
+
+impl EarlierJudgement {
+    /// Sets the checks of `review`, given those `before` it and the `log` that adds its own.
+    pub fn set_checks(&mut self, review: ReviewId, before: &CheckLog, log: CheckLog) {
+        let counted = before.all_lowest().map(|it| (it.question.clone(), it.check.clone()));
+        self.checks = counted.collect();
+        self.new_checks = self.checks.keys().map(|it| (it.clone(), None)).collect();
+        for lowest in log.all_lowest() {
+            let is_same = before.lowest(&lowest.question).is_some_and(|it| it.id == lowest.id);
+            if is_same && lowest.place != CheckPlace::during(review) {
+                self.new_checks.remove(&lowest.question);
+            } else {
+                self.new_checks.insert(lowest.question.clone(), Some(lowest.check.clone()));
+            }
+        }
+        self.log = Arc::new(log);
+    }
 }
 
 impl Review {
@@ -66,14 +90,8 @@ impl Review {
             inputs.checks = self.checks_of_format_3(framework, inputs);
             return;
         }
-        for (key, setting) in &self.settings.judgement {
-            let JudgementKey::Check(question) = key else { continue };
-            let rivals = setting.values().into_iter().filter_map(|value| {
-                if let JudgementValue::Check(check) = value? { Some(check) } else { None }
-            });
-            inputs.checks.extend(
-                lowest_check(framework, question, rivals).map(|it| (question.clone(), it.clone())),
-            );
+        for (question, check) in &earlier.new_checks {
+            inputs.checks.extend(check.clone().map(|it| (question.clone(), it)));
         }
         if !earlier.checks.is_empty() {
             self.apply_earlier_checks(framework, inputs);
@@ -85,7 +103,7 @@ impl Review {
     fn apply_earlier_checks(&self, framework: &Framework, inputs: &mut ScoringInputs) {
         let claims = Claims::new(framework, &self.earlier, inputs);
         for question in self.earlier.checks.keys() {
-            // A check that was repeated in this review is in `inputs` already.
+            // A new check is in `inputs` already.
             let Some(check) = self.earlier_check(question) else { continue };
             let Some(scale) = framework.node(question).and_then(|it| framework.scale_of(it)) else {
                 continue;
@@ -194,13 +212,13 @@ impl Review {
         self.earlier.ratings.get(question)?.agreed.as_ref()
     }
 
-    /// Returns the latest check of `question`, if that was made before this review. The answers may
-    /// have fallen below it.
+    /// Returns the lowest standing check of `question`, unless this review has changed that. The
+    /// answers may have fallen below it.
     pub fn earlier_check(&self, question: &NodeId) -> Option<&Check> {
-        if self.settings.judgement.contains_key(&JudgementKey::Check(question.clone())) {
+        if self.earlier.new_checks.contains_key(question) {
             return None;
         }
-        self.earlier.checks.get(question).map(|it| &it.check)
+        self.earlier.checks.get(question)
     }
 
     /// Returns the level that an earlier check or agreement gave `question`, if that still counts.
@@ -289,11 +307,17 @@ impl Workspace {
         }
         let (agreement, ..) = review.dossier.agreed.get(question)?.first()?;
         let reason = agreement.reason.trim();
+        // A person who joined after the signature has answered nothing.
+        let fixed = review.fixed_names.as_ref();
+        let members = self
+            .members
+            .values()
+            .filter(|member| fixed.is_none_or(|it| it.people.contains_key(&member.id)));
         // The name of an erased person is no longer known here, so no reason can be cleared.
-        if self.members.values().any(|it| it.is_erased) {
+        if members.clone().any(|it| it.is_erased) {
             return None;
         }
-        let mut names = self.members.values().flat_map(|it| words_of(&it.name));
+        let mut names = members.flat_map(|it| words_of(&it.name));
         let has_name = names.any(|name| words_of(reason).any(|it| is_same_name(it, name)));
         (!reason.is_empty() && !has_name).then_some(reason)
     }

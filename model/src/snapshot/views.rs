@@ -20,6 +20,7 @@ mod free_text;
 mod lane;
 mod late_work;
 mod log_order;
+mod reports;
 mod review;
 mod settings;
 mod sign_off;
@@ -107,6 +108,7 @@ pub struct WorkspaceViews {
     /// The control history as snapshots show it.
     events: OnceLock<Arc<Vec<HistoryLine>>>,
     cache: ReviewCache,
+    past_plans: reports::PastPlans,
     unread: UnreadReviews,
     /// Checked signatures, by operation.
     checked_signatures: BTreeMap<EnvelopeId, CheckedSignature>,
@@ -193,6 +195,7 @@ impl WorkspaceViews {
             free_text: FreeTextStore::default(),
             events: OnceLock::new(),
             cache: ReviewCache::default(),
+            past_plans: BTreeMap::new(),
             unread: UnreadReviews::default(),
             checked_signatures: BTreeMap::new(),
         }

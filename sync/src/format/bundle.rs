@@ -353,8 +353,11 @@ pub fn open_bundle(
     })?;
     let (version, _) = strip_header(bytes, MAGIC)?;
     let content = content.strip_prefix(&[version]).ok_or(BundleError::Damaged)?;
-    let opened =
-        if version == VERSION { decode_exact(content) } else { format_3::decode_bundle(content) };
+    let opened = if version == format_3::BUNDLE_VERSION {
+        format_3::decode_bundle(content)
+    } else {
+        decode_exact(content)
+    };
     let is_genuine = |bundle: &OpenedBundle| {
         bundle.cover == cover && bundle.receipt.as_ref().is_none_or(|it| it.is_valid(workspace))
     };

@@ -5,6 +5,9 @@ use serde::de::DeserializeOwned;
 
 use super::encoding::decode_exact;
 
+/// Version of its bundles. Those of all later formats have one layout.
+pub(super) const BUNDLE_VERSION: u8 = 4;
+
 /// Returns the format of a receipt or local value that states none.
 pub(crate) fn implied_format() -> u8 {
     3

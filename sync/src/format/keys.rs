@@ -273,7 +273,7 @@ pub fn encrypt_for(recipient: &str, content: &[u8]) -> Result<Vec<u8>, KeyError>
 }
 
 /// The public key to which files and keys are encrypted.
-#[expect(deprecated, reason = "age prefers post-quantum keys, but format 4 has X25519 keys")]
+#[expect(deprecated, reason = "age prefers post-quantum keys, but the format has X25519 keys")]
 pub(crate) type Recipient = age::x25519::Recipient;
 
 /// Reads an `age1…` recipient; `None` if it is malformed, or if encryption for it would be insecure

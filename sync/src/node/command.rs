@@ -99,20 +99,12 @@ pub enum BundleImportMode {
     Apply,
 }
 
-/// The entry that a file supports.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum AttachedTo {
-    /// The answer of a guest; the user's own for `None`.
-    Answer(Option<MemberId>),
-    /// The user's check.
-    Check,
-}
-
-/// A file for the answer to a question, or for its check.
+/// A file for the answer to a question.
 #[derive(Clone, PartialEq, Eq)]
 pub struct AttachedFile {
     pub review: ReviewId,
-    pub to: AttachedTo,
+    /// The guest who gave the answer; `None` for the user's own.
+    pub guest: Option<MemberId>,
     pub question: NodeId,
     pub name: String,
     pub bytes: Vec<u8>,

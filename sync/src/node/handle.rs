@@ -322,7 +322,8 @@ impl NodeHandle {
 
 /// Changes of a workspace. They are on disk when the method returns.
 impl NodeHandle {
-    /// Writes all edits of `changeset` in one transaction. If it fails, nothing has changed.
+    /// Stores the files of `changeset`, and then writes all its edits in one transaction. If either
+    /// fails, nothing has changed.
     ///
     /// # Errors
     ///
@@ -334,11 +335,11 @@ impl NodeHandle {
         workspace: WorkspaceId,
         changeset: Changeset,
     ) -> Result<Committed, CommandError> {
-        let edits = changeset.into_edits();
-        let is_answering = edits
+        let is_answering = changeset
+            .edits()
             .iter()
             .all(|it| matches!(it, Edit::Answer { .. } | Edit::Guest(GuestEdit::Answer { .. })));
-        let committed = self.run(move |actor| actor.apply_edits(workspace, edits)).await?;
+        let committed = self.run(move |actor| actor.apply_changeset(workspace, changeset)).await?;
         if !is_answering {
             self.folder_turns.ask_for_turn(Urgency::Now);
         }
@@ -349,8 +350,7 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// - [`CommandError::Refused`] as for the intent `AddEvidence`, or `RecordCheck` if the file
-    ///   belongs to a check
+    /// - [`CommandError::Refused`] as for the intent `AddEvidence`
     /// - [`CommandError::File`] with `TooLarge` or `OverQuota` if the file exceeds a limit
     pub async fn attach(
         &self,

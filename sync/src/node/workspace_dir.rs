@@ -27,6 +27,12 @@ pub(super) struct WorkspaceDir {
     folder: PathBuf,
 }
 
+/// Returns whether `data_dir` was last opened by a Muster of an older format, which may still run.
+pub fn has_older_log(data_dir: &Path) -> bool {
+    WorkspaceDir::list_all(data_dir)
+        .is_ok_and(|all| all.iter().any(|it| store::needs_raising(&it.log_path())))
+}
+
 impl WorkspaceDir {
     /// Returns the folder of `workspace` under `data_dir`.
     pub(super) fn new(data_dir: &Path, workspace: WorkspaceId) -> Self {

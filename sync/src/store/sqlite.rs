@@ -26,7 +26,7 @@ mod unsent;
 
 use file::data_version;
 
-pub(crate) use file::find_other_format;
+pub(crate) use file::{find_other_format, needs_raising};
 pub use salvage::{SalvagedLog, read_log_files, salvage_log};
 
 /// An [`EnvelopeStore`] in an `SQLite` file.

@@ -93,7 +93,7 @@ fn a_command_that_cannot_start_creates_no_files() {
             &["init", "Harbour", "--me", "a\nb"],
             &["join", "hello", "--me", "Ben"],
             &["join", "muster3abc", "--me", "Ben"],
-            &["join", "muster5abc", "--me", "Ben"],
+            &["join", "muster6abc", "--me", "Ben"],
         ],
         &expect![[r"
             1 muster: There is no organisation here yet.

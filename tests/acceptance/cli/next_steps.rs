@@ -145,12 +145,12 @@ fn a_leader_gets_from_invitations_to_slides_and_compares_the_next_review() {
     assert_eq!(ana.follow_until("review end"), ["answer"; 9]);
     let steps = ana.follow_until("result");
     assert_eq!(steps[..3], ["review end", "discuss", "agree"]);
-    assert_eq!(ana.follow_until("action add"), ["result", "review finish"]);
+    assert_eq!(ana.follow_until("action add"), ["result"]);
     for finding in 1..=ana.device.json(&["finding", "list"])["findings"].as_array().unwrap().len() {
         ana.run(&["action", "add", "Fix it", "--finding", &finding.to_string(), "--owner", "Ben"]);
     }
     ana.run(&["status"]);
-    assert_eq!(ana.follow_until("report"), ["ask", "result"]);
+    assert_eq!(ana.follow_until("report"), ["result", "review finish", "ask", "result"]);
     ana.run(&["report", &path("slides.pptx")]);
     assert_eq!(
         ben.device.json(&["result"])["fingerprint"],

@@ -72,7 +72,7 @@ fn check_planning_is_refused(respondent: &Device, id: &str) {
     ] {
         let refused = respondent.run(args);
         assert_eq!(refused.code, 1, "{refused:?}");
-        assert!(refused.err.contains("an action's owner can set its status"), "{refused:?}");
+        assert!(refused.err.contains("you can tick your own actions"), "{refused:?}");
     }
 }
 

@@ -39,7 +39,7 @@ impl Device {
 }
 
 /// Returns an open review in which Ben gives these `levels`, and level 3 elsewhere.
-fn review_answered(levels: &[(&str, &str)]) -> (TempDir, Device) {
+pub(super) fn review_answered(levels: &[(&str, &str)]) -> (TempDir, Device) {
     let (folder, ana) = review_with(&[("Ben", 3)]);
     for (question, level) in levels {
         ana.ok(&["answer", question, level, "--for", "Ben"]);
@@ -48,7 +48,7 @@ fn review_answered(levels: &[(&str, &str)]) -> (TempDir, Device) {
 }
 
 /// Returns the number of the level at which the latest review rates `question`.
-fn rating(device: &Device, question: &str) -> usize {
+pub(super) fn rating(device: &Device, question: &str) -> usize {
     let review = device.review();
     let mut outcomes = review.result.as_ref().unwrap().questions.iter();
     let (_, outcome) = outcomes.find(|(id, _)| id.as_str() == question).unwrap();
@@ -62,7 +62,7 @@ fn a_retest_a_finding_and_a_summary_between_reviews_reach_the_page_but_not_the_r
     ana.ok(&["review", "finish", "--yes"]);
     let signed = ana.review();
     let news = ["The account has no password now.", "The archive is unlocked", "Work has stalled."];
-    ana.ok(&["check", "T8", "1", "--tested", news[0]]);
+    ana.ok(&["check", "T8", "1", "--tested", news[0], "--retest"]);
     ana.ok(&["finding", "add", news[1], "--severity", "critical"]);
     ana.ok(&["review", "edit", "--summary", news[2]]);
     assert_says(&ana.page(), &news);
@@ -294,8 +294,8 @@ fn the_file_of_a_check_between_reviews_reaches_colleagues() {
     fs::write(&log, "error 5").unwrap();
     ana.ok(&["check", "T5", "1", "--tested", "It failed.", "--file", log.to_str().unwrap()]);
     ben.sync_with(ana);
-    let checks = ben.snapshot().workspace.latest_checks(ben.review().assessment);
-    let file = checks.values().next().unwrap().check.evidence[0].file_ref().unwrap();
+    let checks = ben.snapshot().workspace.check_log(ben.review().assessment);
+    let file = checks.all().next().unwrap().check.evidence[0].file_ref().unwrap();
     assert_eq!(fetch_file(ben, &file.id.to_string()), b"error 5");
 }
 
@@ -349,9 +349,10 @@ fn a_fault_that_is_found_and_retested_between_reviews_stays_listed() {
     let first = ["check", "T5", "1", "--tested", "The tapes were blank.", "--date", "yesterday"];
     ana.ok(&first);
     assert_says(&ana.page(), &["Backup and restore: failed a later check"]);
-    ana.ok(&["check", "T5", "3", "--tested", "It took a day."]);
+    ana.ok(&["check", "T5", "3", "--tested", "It took a day.", "--retest"]);
     assert_eq!(ana.finding_states(), "1 open");
-    assert_ne!(ana.run(&first).code, 0, "an older check replaces no newer one");
+    ana.ok(&first);
+    assert_eq!(ana.json(&["check"])["checks"][0]["seen"], "It took a day.");
 }
 
 #[test]

@@ -55,8 +55,11 @@ fn settle_rivals_of_each_field(team: &Team) {
     edit(&team.ana, "finding edit 1 --severity", "low");
     edit(&team.ben, "finding edit 1 --severity", "medium");
     settle_one_card(team, ["Low", "Medium"]);
-    edit(&team.ana, "check T8 1 --tested", "No code is needed.");
-    edit(&team.ben, "check T8 2 --tested", "Some need a code.");
+    let check = team.ana.json(&["--offline", "check", "T8", "1", "--tested", "It lets us in."]);
+    let id = check["checks"][0]["id"].as_str().unwrap();
+    team.ben.sync_with(&team.ana);
+    edit(&team.ana, &format!("check T8 1 --id {id} --tested"), "No code is needed.");
+    edit(&team.ben, &format!("check T8 2 --id {id} --tested"), "Some need a code.");
     settle_one_card(team, ["No code is needed", "Some need a code"]);
     edit(&team.ana, "finding edit 1 --state", "fixed");
     edit(&team.ben, "finding edit 1 --state accepted --reason", "Until May.");

@@ -224,7 +224,7 @@ fn the_facilitators_words_are_in_the_report_and_stay_editable() {
     assert_eq!(ana.json(&["result"])["fingerprint"], before);
 
     ana.ok(&["review", "finish", "--yes"]);
-    ana.ok(&["finding", "delete", "2"]);
+    ana.ok(&["finding", "delete", "2", "--reason", "A slip"]);
     ana.ok(&["review", "open", "H2"]);
     assert_eq!(ana.review().settings.judged_text(&JudgementKey::Marking), Some("Secret"));
     assert_eq!(ana.snapshot().workspace.written_summary(&ana.review()), None);

@@ -367,5 +367,6 @@ fn a_finding_says_so_if_its_rating_is_a_judgement_or_of_a_later_review() {
     ana.ok(&["review", "end", "--yes"]);
     ana.ok(&["agree", "T5", "4"]);
     assert_says(&export(&ana, "md", &[]), &["Rating: level 4 of 5 (the lead's judgement)."]);
-    assert_says(&export(&ana, "md", &["--review", &first]), &["Rating in H2: level 4 of 5"]);
+    assert_says(&ana.ok(&["--review", &first, "finding", "list"]), &["Rating in H2: level 4 of 5"]);
+    assert!(!export(&ana, "md", &["--review", &first]).contains("level 4 of 5"));
 }

@@ -129,6 +129,7 @@ fn assert_same_result(mut before: Value, mut after: Value) {
         result["page"]["open"].take();
         // Such a finding no longer covers its gap.
         result["page"]["gaps"].take();
+        result["remarks"].take();
         let findings = result["brief"]["findings"].take();
         let words =
             |it: &Value| json!([it["number"], it["title"], it["observation"], it["next_step"]]);

@@ -18,7 +18,7 @@ use crate::support::devices::Device;
 #[test]
 fn files_of_newer_versions_are_refused_with_an_explanation() {
     let check = |refused: String, expected: Expect| expected.assert_eq(&refused);
-    let ticket = "muster5abc".parse::<Ticket>().unwrap_err();
+    let ticket = "muster6abc".parse::<Ticket>().unwrap_err();
     check(
         advice::on_ticket(ticket).headline,
         expect!["This invitation is from a newer version of Muster, so update Muster to open it"],

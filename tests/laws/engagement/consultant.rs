@@ -21,7 +21,7 @@ use muster_model::{
         finding::{FindingEntry, FindingState},
     },
     control::op::RenameTarget,
-    findings::{ChangeFinding, RecordCheck},
+    findings::{ChangeFinding, CheckRelation, RecordCheck},
     intent::{Intent, IntentContext},
     people::AddGuest,
     plan::{ChangeActions, CompleteRoutine, RequestDecision, SetFindingState, WriteSummary},
@@ -208,14 +208,12 @@ impl Consultant {
     }
 
     pub(super) fn check(&mut self, question: &str, number: usize, method: CheckMethod, seen: &str) {
+        let (review, question) = (self.review(), self.question(question));
+        let log = self.workspace.check_log(review.assessment);
         self.commit(&RecordCheck {
-            review: self.review().id,
-            question: self.question(question),
-            level: level(number),
             method,
-            seen: seen.to_owned(),
-            date: self.now.date(),
-            evidence: Vec::new(),
+            relation: CheckRelation::Retest(log.standing(&question).map(|it| it.id).collect()),
+            ..RecordCheck::new(review.id, question, level(number), seen.to_owned(), self.now.date())
         });
     }
 

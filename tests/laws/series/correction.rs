@@ -1,7 +1,7 @@
 //! The correction of a signed review, after later checks and reviews.
 
 use muster_core::brief::Brief;
-use muster_model::review::CorrectReview;
+use muster_model::{review::CorrectReview, snapshot::reports::ReportVersion};
 
 use super::Series;
 use crate::{files, laws, ledger::Round};
@@ -39,7 +39,8 @@ impl Series {
         self.read_list(review);
 
         let workspace = self.snapshot();
-        let first = workspace.with_version(&workspace.reviews[&review], 1).unwrap();
+        let first =
+            workspace.as_reported(&workspace.reviews[&review], ReportVersion::Signed(1)).unwrap();
         laws::the_signed_version_has_its_own_list(&first, round);
         files::the_first_version_never_ages(&workspace, review);
         let corrected = Round::new(

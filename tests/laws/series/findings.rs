@@ -9,7 +9,7 @@ use muster_model::{
         action::{ActionEntry, ActionState, AddressedFinding},
         finding::{FindingEntry, FindingState},
     },
-    findings::{ChangeFinding, DeleteFinding, RecordCheck},
+    findings::{ChangeFinding, CheckRelation, DeleteFinding, RecordCheck},
     plan::{ChangeActions, SetActionState, SetFindingState},
     rights::refusal::Refusal,
     snapshot::findings::ListedFinding,
@@ -141,7 +141,11 @@ impl Series {
                 (true, false) => "delete a proposal",
                 (false, _) => "delete",
             };
-        self.commit(&DeleteFinding { review, id: id.clone() });
+        self.commit(&DeleteFinding {
+            review,
+            id: id.clone(),
+            reason: "It was a mistake".to_owned(),
+        });
         self.ledger.delete_finding(id);
         step
     }
@@ -155,11 +159,14 @@ impl Series {
     fn needs_retest(&mut self, review: ReviewId, id: &Name) -> bool {
         let tick = SetFindingState::new(review, id.clone(), FindingState::Fixed);
         let is_refused = self.prepare(&tick) == Err(Refusal::NeedsRetest);
-        match self.ledger.listed()[id].questions.first() {
-            Some(question) if self.ledger.latest_checks.contains_key(question) => {
-                assert!(is_refused || !self.ledger.has_failed_check(question), "law 3: {id}");
+        let workspace = self.snapshot();
+        let list = workspace.findings(&workspace.reviews[&review]);
+        // `record` holds that each check is with the right finding.
+        match list.get(id).unwrap().checks.iter().find(|it| it.stands()) {
+            Some(own) => {
+                assert!(is_refused || !self.ledger.has_failed_check(&own.question), "law 3: {id}");
             }
-            Some(_) | None => assert!(!is_refused, "{id} was never checked"),
+            None => assert!(!is_refused, "{id} was never checked"),
         }
         is_refused
     }
@@ -210,7 +217,7 @@ impl Series {
         step
     }
 
-    /// Notes a check in the ledger, and returns the intent that records it.
+    /// Notes a check that retests the one before it in the ledger, and returns the intent that records it.
     pub(super) fn note_check(
         &mut self,
         review: ReviewId,
@@ -229,8 +236,14 @@ impl Series {
         self.ledger.latest_checks.insert(question.clone(), judged);
         self.ledger.below_check.remove(question);
         self.ledger.seen.entry(question.clone()).or_default().push(check.seen.clone());
-        let Check { level, method, seen, date, evidence, .. } = check;
-        RecordCheck { review, question: question.clone(), level, method, seen, date, evidence }
+        let Check { level, method, seen, date, .. } = check;
+        let log = self.snapshot().check_log(self.assessment);
+        let relation = CheckRelation::Retest(log.standing(question).map(|it| it.id).collect());
+        RecordCheck {
+            method,
+            relation,
+            ..RecordCheck::new(review, question.clone(), level, seen, date)
+        }
     }
 
     pub(super) fn check_questions(&mut self, review: ReviewId, most: usize) {

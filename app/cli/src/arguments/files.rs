@@ -7,6 +7,8 @@ use std::{
 };
 
 use muster_core::use_case::CaseError;
+use muster_model::content::check::CheckFile;
+use muster_scoring::answer::evidence::MAX_FILE;
 use muster_scoring::answer::evidence::size_in_words;
 use muster_sync::format::bundle::Passphrase;
 use muster_system::{
@@ -47,6 +49,15 @@ pub(crate) fn unwritable_stick(data_dir: &Path) -> Option<Failure> {
 /// Reads a file of at most `limit` bytes.
 pub(crate) fn read_file(path: &Path, limit: u64) -> Result<Vec<u8>, Failure> {
     read_checked_file(path, limit, |_start| Ok(()))
+}
+
+/// Reads the files to attach to a check.
+pub(crate) fn read_check_files(paths: &[PathBuf]) -> Result<Vec<CheckFile>, Failure> {
+    let read = |path: &PathBuf| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        Ok(CheckFile { name, bytes: read_file(path, MAX_FILE)?.into() })
+    };
+    paths.iter().map(read).collect()
 }
 
 /// Reads a file of at most `limit` bytes. `check` refuses a file of another kind by its first 64

@@ -22,7 +22,7 @@ use muster_scoring::{
     },
     framework::{Framework, Node, OpenAnswerKind},
 };
-use muster_sync::node::command::{AttachedFile, AttachedTo};
+use muster_sync::node::command::AttachedFile;
 use muster_system::local_time;
 use serde_json::json;
 
@@ -254,7 +254,7 @@ impl Args {
             .map_err(Refusal::from)?;
         Ok(Some(AttachedFile {
             review: context.review.id,
-            to: AttachedTo::Answer(context.guest_id()),
+            guest: context.guest_id(),
             question: question.id.clone(),
             name: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
             bytes: files::read_file(path, MAX_FILE)?,

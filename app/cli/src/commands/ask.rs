@@ -3,6 +3,7 @@
 use std::{path::PathBuf, sync::Arc};
 
 use muster_base::ids::MemberId;
+use muster_core::setup::updates::members_to_update;
 use muster_core::{
     collect::{
         contact::ContactStatus,
@@ -55,6 +56,9 @@ pub(crate) struct Args {
     /// Send the team's new relay to the members who still use the old one
     #[arg(long, group = "task")]
     new_relay: bool,
+    /// Ask the members who last used an older Muster to update it
+    #[arg(long, group = "task")]
+    update: bool,
     /// Write an Excel sheet for each guest to this folder, and no emails
     #[arg(long, value_name = "FOLDER", conflicts_with = "out", group = "task")]
     sheets: Option<PathBuf>,
@@ -103,7 +107,14 @@ pub(super) async fn run(
     let members = if args.thanks {
         args.find_people_to_tell(&context, &book, out)?
     } else if args.new_relay {
-        args.find_left_behind(&context)?
+        let members = LeftBehind::new(&context.synced, clock::now()).members;
+        args.choose_among(&context, members, "doesn't use an old relay")?
+    } else if args.update {
+        args.choose_among(
+            &context,
+            members_to_update(&context.synced),
+            "wasn't seen with an older Muster",
+        )?
     } else {
         recipients = args.find_recipients(&context, &book, out)?;
         recipients.iter().map(|it| it.member.id).collect()
@@ -149,6 +160,7 @@ impl Args {
             Some(link) => AskPurpose::AnswersAt(link.clone()),
             None if self.thanks => AskPurpose::Thanks,
             None if self.new_relay => AskPurpose::NewRelay,
+            None if self.update => AskPurpose::Update,
             None if self.remind => AskPurpose::Reminder,
             None => AskPurpose::Answers,
         }
@@ -209,12 +221,17 @@ impl Args {
         self.names.iter().map(|it| Ok(find::member(context.workspace(), it)?.id)).collect()
     }
 
-    fn find_left_behind(&self, context: &ReviewContext) -> Result<Vec<MemberId>, Failure> {
-        let mut members = LeftBehind::new(&context.synced, clock::now()).members;
+    /// Returns those of `members` who are named, or all. `why_not` describes anyone else.
+    fn choose_among(
+        &self,
+        context: &ReviewContext,
+        mut members: Vec<MemberId>,
+        why_not: &str,
+    ) -> Result<Vec<MemberId>, Failure> {
         let named = self.find_named(context)?;
         if let Some(other) = named.iter().find(|it| !members.contains(it)) {
             let name = labels::member_name(context.workspace(), *other);
-            return Err(Failure::failed(format!("{name} doesn't use an old relay"), ""));
+            return Err(Failure::failed(format!("{name} {why_not}"), ""));
         }
         members.retain(|it| named.is_empty() || named.contains(it));
         Ok(members)

@@ -6,18 +6,20 @@ use muster_base::time::Date;
 use muster_core::{
     brief::{BriefCheck, describe_check_reason, listed_checks},
     plan::PlanFinding,
-    text::{i18n::tr, labels::question_label},
+    text::{
+        i18n::tr,
+        labels::{self, join_filled, question_label},
+    },
 };
 use muster_model::{
-    content::finding::FindingState,
+    content::{
+        check::{CheckLog, CheckState, LoggedCheck},
+        finding::FindingState,
+    },
     control::ReviewState,
-    findings::{RecordCheck, WithdrawCheck},
+    findings::{CheckRelation, RecordCheck, WithdrawCheck},
 };
-use muster_scoring::{
-    answer::{evidence::MAX_FILE, judgement::CheckMethod},
-    framework::Node,
-};
-use muster_sync::node::command::{AttachedFile, AttachedTo};
+use muster_scoring::{answer::judgement::CheckMethod, framework::Node};
 use muster_system::local_time;
 use serde_json::json;
 
@@ -29,11 +31,16 @@ use crate::{
 
 /// Rate a question by what you tested or saw yourself
 ///
-/// A check outranks answers and agreed answers, until it is repeated or they fall below it. One
-/// that is made between reviews counts in the next. Without a question, this lists the checks and
-/// suggests what to check.
+/// A check outranks answers and agreed answers, until it is retested or they fall below it. Of
+/// several checks, the lowest counts. One that is made between reviews counts in the next. Without
+/// a question, this lists the checks and suggests what to check.
+///
+/// If the question has a check already, add --retest or --also. The same day and words correct your
+/// own check.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  muster check T5 2 --tested \"The restore took two days.\"")]
+#[command(
+    after_help = "Examples:\n  muster check T5 2 --tested \"The restore took two days.\"\n  muster check T5 4 --tested \"It took an hour.\" --retest"
+)]
 pub(crate) struct Args {
     /// The question
     question: Option<String>,
@@ -52,7 +59,16 @@ pub(crate) struct Args {
     /// File of up to 25 MiB to attach, which all members can open; can be repeated
     #[arg(long, value_name = "FILE", requires = "level")]
     file: Vec<PathBuf>,
-    /// Withdraw the check
+    /// It examines the same thing as the earlier check; name that if there are several
+    #[arg(long, value_name = "ID,…", num_args = 0..=1, value_delimiter = ',', group = "relation", requires = "level")]
+    retest: Option<Vec<String>>,
+    /// It examines something else, so the earlier checks still count
+    #[arg(long, group = "relation", requires = "level")]
+    also: bool,
+    /// The check to correct, or to withdraw
+    #[arg(long, value_name = "ID", group = "relation", requires = "question")]
+    id: Option<String>,
+    /// Withdraw the check; what it retested counts again
     #[arg(long, requires = "question", conflicts_with = "level")]
     clear: bool,
 }
@@ -65,55 +81,114 @@ pub(super) async fn run(
     let context = session.context()?;
     let Some(question) = &args.question else { return print_checks(&context, None, out) };
     let question = find::question(&context.framework, question)?;
+    let workspace = context.workspace();
+    let log = workspace.check_log(workspace.place_for_check(&context.review).0);
+    let stored = StoredChecks { context: &context, question, log: &log };
     if args.clear {
-        let withdraw = WithdrawCheck { review: context.review.id, question: question.id.clone() };
-        session.commit(context.workspace(), &withdraw, UserConsent::Missing).await?;
+        let check = match &args.id {
+            Some(id) => Some(stored.find(id)?),
+            None => stored.only_standing("Name the one to withdraw with --id ID")?,
+        };
+        let withdrawal = check.map(|it| WithdrawCheck { review: context.review.id, id: it.id });
+        session.commit(workspace, &Vec::from_iter(withdrawal), UserConsent::Missing).await?;
     } else if let Some(level) = &args.level {
-        record(&args, session, &context, question, level).await?;
+        session.commit(workspace, &stored.to_intent(&args, level)?, UserConsent::Missing).await?;
     }
     print_checks(&session.context()?, Some(question), out)
 }
 
-async fn record(
-    args: &Args,
-    session: &CliSession,
-    context: &ReviewContext,
-    question: &Node,
-    level: &str,
-) -> Result<(), Failure> {
-    let workspace = context.workspace();
-    let review = context.review.id;
-    // The files are read first, so that a wrong path changes nothing.
-    let mut attached = Vec::new();
-    for path in &args.file {
-        attached.push(AttachedFile {
-            review,
-            to: AttachedTo::Check,
-            question: question.id.clone(),
-            name: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
-            bytes: files::read_file(path, MAX_FILE)?,
-            kind: String::new(),
-            date: None,
-        });
-    }
-    let check = RecordCheck {
-        review,
-        question: question.id.clone(),
-        level: find::level(&context.framework, question, level)?.id.clone(),
-        method: if args.tested.is_some() { CheckMethod::Tested } else { CheckMethod::Document },
-        seen: args.tested.as_ref().or(args.document.as_ref()).cloned().unwrap_or_default(),
-        date: args.date.unwrap_or_else(local_time::today),
-        evidence: RecordCheck::own(workspace, review, &question.id)
-            .map_or_default(|it| it.evidence),
-    };
-    session.commit(workspace, &check, UserConsent::Missing).await?;
-    for file in attached {
-        session.node().attach(workspace.id, file).await?;
-    }
-    Ok(())
+/// The checks of one question, as arguments name them.
+struct StoredChecks<'a> {
+    context: &'a ReviewContext,
+    question: &'a Node,
+    log: &'a CheckLog,
 }
 
-/// Prints the check of `only`, or else all checks and the suggestions.
+impl<'a> StoredChecks<'a> {
+    fn to_intent(&self, args: &Args, level: &str) -> Result<RecordCheck, Failure> {
+        let Self { context, question, log } = *self;
+        let corrected = args.id.as_ref().map(|it| self.find(it)).transpose()?;
+        let seen = args.tested.as_ref().or(args.document.as_ref()).cloned().unwrap_or_default();
+        let date =
+            args.date.or(corrected.map(|it| it.check.date)).unwrap_or_else(local_time::today);
+        let level = find::level(&context.framework, question, level)?.id.clone();
+        let mut check = RecordCheck {
+            method: if args.tested.is_some() { CheckMethod::Tested } else { CheckMethod::Document },
+            files: files::read_check_files(&args.file)?,
+            ..RecordCheck::new(context.review.id, question.id.clone(), level, seen, date)
+        };
+        check.relation = match (corrected, args.retest.as_deref()) {
+            (Some(it), _) => CheckRelation::Correction(it.id),
+            (None, Some([])) => {
+                let only = self.only_standing("Name the one that you repeated with --retest ID")?;
+                let only = only.ok_or_else(|| {
+                    Failure::usage(
+                        format!("{} has no check to retest", self.name()),
+                        "Leave out --retest",
+                    )
+                })?;
+                CheckRelation::Retest([only.id].into())
+            }
+            (None, Some(ids)) => {
+                CheckRelation::Retest(ids.iter().map(|it| Ok(self.find(it)?.id)).collect::<Result<
+                    _,
+                    Failure,
+                >>(
+                )?)
+            }
+            (None, None) if args.also => CheckRelation::Further,
+            (None, None) if check.needs_relation(log, context.workspace().me) => {
+                return Err(Failure::decision(
+                    format!("{} has a check already: {}", self.name(), self.list_standing()),
+                    "Add --retest if you examined the same thing again, or --also if it was something else",
+                ));
+            }
+            (None, None) => CheckRelation::Unstated,
+        };
+        Ok(check)
+    }
+
+    fn name(&self) -> String {
+        labels::short_name(self.question)
+    }
+
+    /// Finds a check by the beginning of its id.
+    fn find(&self, wanted: &str) -> Result<&'a LoggedCheck, Failure> {
+        let start = wanted.trim().to_lowercase();
+        let mut found: Vec<_> = self.log.of_question(&self.question.id).iter().collect();
+        found.retain(|it| {
+            !it.is_withdrawn() && !start.is_empty() && it.id.to_string().starts_with(&start)
+        });
+        let problem = match found.as_slice() {
+            [only] => return Ok(only),
+            [] => format!("{} has no check “{wanted}”", self.name()),
+            _ => format!("Several checks begin with “{wanted}”"),
+        };
+        Err(Failure::usage(problem, format!("`muster check {}` shows their ids", self.name())))
+    }
+
+    /// Returns the check that stands, if any. With several, the user has to follow `remedy`.
+    fn only_standing(&self, remedy: &str) -> Result<Option<&'a LoggedCheck>, Failure> {
+        let mut standing = self.log.standing(&self.question.id);
+        match (standing.next(), standing.next()) {
+            (only, None) => Ok(only),
+            (_, Some(_)) => Err(Failure::decision(
+                format!("{} has several checks: {}", self.name(), self.list_standing()),
+                remedy,
+            )),
+        }
+    }
+
+    fn list_standing(&self) -> String {
+        let describe = |it: &LoggedCheck| {
+            let words = it.check.seen.split_whitespace().collect::<Vec<_>>().join(" ");
+            format!("{} of {} (“{words}”)", it.id.short(), labels::format_day(it.check.date))
+        };
+        self.log.standing(&self.question.id).map(describe).collect::<Vec<_>>().join("; ")
+    }
+}
+
+/// Prints the checks of `only`, or else all checks and the suggestions.
 fn print_checks(
     context: &ReviewContext,
     only: Option<&Node>,
@@ -121,25 +196,40 @@ fn print_checks(
 ) -> Result<(), Failure> {
     let review = &context.review;
     let framework = &context.framework;
-    let questions = only.map_or_else(|| framework.questions(), |it| vec![it]);
-    let listed = listed_checks(context.workspace(), review);
-    let describe =
-        |it: &Node| Some(BriefCheck::new(context.workspace(), framework, it, listed.get(&it.id)?));
-    let checks: Vec<BriefCheck> = questions.into_iter().filter_map(describe).collect();
-    for check in &checks {
-        out.line(format!("{}: {}\n  {}", check.subject, check.level, check.describe()))?;
-        check.evidence.iter().try_for_each(|it| out.line(format!("  {it}")))?;
-    }
-    match (only, checks.is_empty()) {
-        (Some(it), true) => {
-            out.line(format!("{}: no check", question_label(framework, &it.id)))?;
+    let log = listed_checks(context.workspace(), review);
+    let mut all = Vec::new();
+    for question in only.map_or_else(|| framework.questions(), |it| vec![it]) {
+        let lowest = log.lowest(&question.id).map(|it| it.id);
+        let mut own: Vec<_> = log.of_question(&question.id).iter().collect();
+        own.sort_by_key(|it| (Some(it.id) != lowest, !it.stands()));
+        let is_one_of_several = log.standing(&question.id).nth(1).is_some();
+        for logged in own {
+            let Some(check) = BriefCheck::of_record(context.workspace(), framework, logged) else {
+                continue;
+            };
+            let is_decisive = is_one_of_several && Some(logged.id) == lowest;
+            let state =
+                if is_decisive { tr!("agree-check-lowest") } else { check.describe_state() };
+            out.line(join_filled(
+                &[&format!("{}: {}", check.subject, check.level), &check.id, state],
+                " · ",
+            ))?;
+            out.line(format!("  {}", check.describe()))?;
+            check.evidence.iter().try_for_each(|it| out.line(format!("  {it}")))?;
+            all.push(check);
         }
-        (None, true) => out.line(tr!("agree-checks-none"))?,
-        (_, false) => {}
+    }
+    let (checks, earlier): (Vec<_>, Vec<_>) =
+        all.into_iter().partition(|it| it.state == CheckState::Standing);
+    match (only, checks.is_empty()) {
+        (Some(it), true) => out.line(format!("{}: no check", question_label(framework, &it.id)))?,
+        (None, true) if earlier.is_empty() => out.line(tr!("agree-checks-none"))?,
+        _ => {}
     }
     if let Some(question) = only {
-        let check = listed.get(&question.id);
-        if check.is_some() && check != review.check_of(&question.id) && !review.can_be_amended() {
+        let is_later =
+            |check: &BriefCheck| review.earlier.log.find(&question.id, &check.stored).is_none();
+        if checks.iter().any(is_later) && !review.can_be_amended() {
             out.line(tr!("agree-check-next-review"))?;
         }
         for PlanFinding { finding, .. } in context.plan_view().findings_in(FindingState::Open) {
@@ -156,5 +246,5 @@ fn print_checks(
     for (id, why) in &suggested {
         out.line(format!("  {}: {}", question_label(framework, id), describe_check_reason(*why)))?;
     }
-    out.json(json!({ "checks": checks, "suggested": suggested }))
+    out.json(json!({ "checks": checks, "earlier": earlier, "suggested": suggested }))
 }

@@ -5,6 +5,7 @@ use muster_core::{
         discussion::{self, describe_unlisted},
         disputed::DisputedQuestion,
     },
+    plan,
     text::{labels, promise},
 };
 use muster_system::local_time;
@@ -71,11 +72,16 @@ pub(super) async fn run(
             out.line(format!("    {title}: {}", text.replace(['\r', '\n'], " ")))?;
         }
     }
+    let ended = plan::describe_ended_acceptances(workspace, review, local_time::today());
+    if !ended.is_empty() {
+        out.line("Accepted risks to decide again (`muster finding edit NUMBER --state accepted` or `--state open`)")?;
+        out.lines(ended.iter().map(|it| format!("    {it}")))?;
+    }
     out.lines(promise::describe_unread_notes(workspace, review))?;
     if review.sealed {
         out.line("Hidden answers are not included.")?;
     }
-    out.json(json!({ "disagreements": questions, "concerns": concerns, "sealed": review.sealed }))
+    out.json(json!({ "disagreements": questions, "concerns": concerns, "ended_acceptances": ended, "sealed": review.sealed }))
 }
 
 fn print_question(question: &DisputedQuestion<'_>, out: &mut CliOutput) -> Result<(), Failure> {

@@ -11,6 +11,7 @@ use muster_core::{
     result::{
         page::BoardSummary,
         seal::{self, SealNotice},
+        version,
     },
     text::labels,
 };
@@ -87,8 +88,9 @@ struct ReviewName<'a> {
 
 pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let context = session.context()?.with_all_answers(args.early.into())?;
-    let workspace = context.workspace();
     let review = &context.review;
+    let (workspace, day) = version::result_source(context.workspace(), review, local_time::today());
+    let workspace = workspace.as_ref();
     let brief = Brief::current(workspace, review).ok_or_else(|| {
         Failure::failed("There is no result yet", "Sync first: part of the review is not here")
     })?;
@@ -112,7 +114,7 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
     }
     let pack = context.framework.pack();
     let output = Output {
-        page: BoardSummary::new(workspace, review, &brief, local_time::today()),
+        page: BoardSummary::new(workspace, review, &brief, day),
         brief: &brief,
         calculation: &brief.calculation,
         framework: FrameworkName {
@@ -130,7 +132,11 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
         fingerprint: &review.fingerprint,
         inputs_hash: &review.inputs_hash,
         sealed,
-        remarks: text::list_remarks(workspace, review),
+        remarks: [
+            Vec::from_iter(version::describe_update(workspace, review, day)),
+            text::list_remarks(workspace, review),
+        ]
+        .concat(),
     };
     text::print_screen(&context, &output, out)?;
     if args.explain {

@@ -15,6 +15,7 @@ use muster_model::{
     snapshot::{Review, Workspace, participation::AnswerCount},
 };
 use muster_scoring::framework::Framework;
+use muster_sync::node::state::SyncedWorkspace;
 use muster_sync::node::state::{NodeEvent, NodeState};
 use muster_system::local_time;
 
@@ -160,4 +161,13 @@ pub(crate) fn device_owner(workspace: &Workspace, device: DeviceId) -> String {
         .values()
         .find(|member| member.devices.iter().any(|it| it.device == device));
     member.map_or_else(|| device.short(), |it| it.name.clone())
+}
+
+/// Notes the devices that an older Muster keeps from learning of the next step.
+pub(crate) fn note_older_devices(
+    synced: &SyncedWorkspace,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let advice = muster_core::setup::updates::describe_older_devices(synced);
+    advice.map_or(Ok(()), |it| out.note(format!("{}. {}", it.headline, it.remedy)))
 }

@@ -36,9 +36,10 @@ pub(crate) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
             "`muster review edit --questions all` continues with all questions"
         }
         Refusal::JoinedAsOther { .. } => "Use --me NAME, or `muster org delete`",
+        Refusal::PlanMoved => "`muster result` shows them",
         Refusal::RetestNoBetter => "Use --state open to record the retest",
         Refusal::NeedsRetest => "Add --retest LEVEL --seen TEXT, or report its action as done",
-        Refusal::AcceptedWithoutResponse => "Add --reason TEXT",
+        Refusal::AcceptedWithoutResponse | Refusal::WithdrawnWithoutReason => "Add --reason TEXT",
         Refusal::PlannedAlready => "Give a title, or change the action with `muster action edit`",
         Refusal::NotClosed { .. } | Refusal::NotFinished => {
             "Finish it with `muster review finish` first"

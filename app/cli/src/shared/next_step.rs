@@ -57,7 +57,7 @@ fn run(command: impl Into<String>, effect: impl Into<String>) -> Hint {
     Hint::Run { command: command.into(), effect: effect.into() }
 }
 
-fn quote(word: &str) -> String {
+pub(crate) fn quote(word: &str) -> String {
     quote_for_shell(Path::new(word))
 }
 
@@ -162,6 +162,10 @@ fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Optio
         NextStep::Decide { .. } | NextStep::ResolveConflicts => {
             run("resolve", "lists what waits for your decision")
         }
+        NextStep::ConfirmDone { number, .. } => run(
+            format!("finding edit {number} --state fixed"),
+            "confirms the work that was reported done; --state open says that it isn't checked yet",
+        ),
         NextStep::Merge(_) => run("review merge", "takes the answers of both reviews into one"),
         NextStep::CheckReplies(_) => Hint::Say("check the unclear replies in the app".to_owned()),
         NextStep::OpenFirstReview | NextStep::StartNextReview => {
@@ -224,9 +228,16 @@ fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Optio
         NextStep::Finish | NextStep::Sign | NextStep::Share | NextStep::ViewResult => {
             run("result", "shows the result")
         }
+        NextStep::GiveOwners if context.review.can_be_amended() && *last == LastStep::Discussed => {
+            run("result", "shows the result")
+        }
         NextStep::GiveOwners => run(
             "action add TITLE --finding NUMBER --owner NAME",
-            "gives a finding an owner; `muster report FILE.pdf` writes the board summary without",
+            if context.review.can_be_amended() {
+                "gives a finding an owner; `muster review finish` signs the plan as it is"
+            } else {
+                "gives a finding an owner; `muster report FILE.pdf` writes the board summary without"
+            },
         ),
         NextStep::Tell => run("ask --thanks", "tells everyone the result and their actions"),
         NextStep::AskStatus(_) => {

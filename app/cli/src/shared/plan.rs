@@ -9,6 +9,7 @@ use muster_core::{
     },
     result::page::OpenItem,
     text::{
+        i18n::tr,
         labels::{self, join_filled},
         money::{default_currency, format_money, parse_typed_money},
     },
@@ -189,7 +190,12 @@ pub(crate) fn print_finding(group: &PlanFinding, out: &mut CliOutput) -> Result<
     let finding = &group.finding;
     let origin = if finding.is_proposed { "proposed" } else { "" };
     out.line(join_filled(
-        &[&finding.heading(), labels::severity(finding.severity), origin],
+        &[
+            &finding.heading(),
+            labels::severity(finding.severity),
+            &group.describe_lowering().unwrap_or_default(),
+            origin,
+        ],
         " · ",
     ))?;
     let today = local_time::today();
@@ -208,9 +214,15 @@ pub(crate) fn print_finding(group: &PlanFinding, out: &mut CliOutput) -> Result<
             action.describe_state()
         };
         lines.push(join_filled(
-            &[&action.describe_fix(), &item.owner, &due, &PlanTotal::new([action]).describe()],
+            &[
+                &action.describe_fix(),
+                &name_owner(action),
+                &due,
+                &PlanTotal::new([action]).describe(),
+            ],
             " · ",
         ));
+        lines.extend(action.comment.as_ref().map(|it| format!("  {}", it.describe(today))));
     }
     lines.iter().filter(|it| !it.is_empty()).try_for_each(|it| out.line(format!("   {it}")))
 }
@@ -241,7 +253,7 @@ pub(crate) fn print_actions(actions: &[&PlanAction], out: &mut CliOutput) -> Res
         rows.push(vec![
             it.id.short(),
             it.title.clone(),
-            if it.owner.is_some() { it.owner_name.clone() } else { "-".to_owned() },
+            if it.owner.is_some() { name_owner(it) } else { "-".to_owned() },
             with_first(it.due.map(labels::format_day), it.first_due.map(labels::format_day)),
             with_first(
                 it.cost.as_ref().map(format_money),
@@ -250,7 +262,19 @@ pub(crate) fn print_actions(actions: &[&PlanAction], out: &mut CliOutput) -> Res
             it.describe_state(),
         ]);
     }
-    out.table(&rows)
+    out.table(&rows)?;
+    for action in actions {
+        let comment = action.comment.as_ref().map(|it| it.describe(local_time::today()));
+        out.lines(comment.map(|it| format!("{}: {it}", action.id.short())))?;
+    }
+    Ok(())
+}
+
+fn name_owner(action: &PlanAction) -> String {
+    match &action.former_owner {
+        Some(name) => tr!("plan-owner-left", name = name),
+        None => action.owner_name.clone(),
+    }
 }
 
 /// Prints the action `id` as it is after a change.

@@ -1,122 +1,30 @@
 //! The extent of a review: the questions that were rated, and those that a facilitator checked.
 
-use std::{
-    cmp::Reverse,
-    collections::{BTreeMap, BTreeSet},
-};
+use std::{cmp::Reverse, collections::BTreeSet};
 
-use muster_base::{ids::NodeId, time::Date};
-use muster_model::snapshot::{Review, Workspace, checks::CheckReason};
+use muster_base::ids::NodeId;
+use muster_model::snapshot::{Review, checks::CheckReason};
 use muster_scoring::{
     advice::{QuestionStanding, find_standing},
     answer::{
         AnswerValue,
-        judgement::{Check, CheckMethod, JudgementKey, JudgementValue, Severity},
+        judgement::{CheckMethod, JudgementKey, JudgementValue, Severity},
     },
     framework::{Framework, Node, Priority},
     score::{QuestionValue, ReviewOutcome},
 };
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview, Statement, headline, ladder, name_some};
+use super::{BriefCheck, BriefSource, ScoredReview, Statement, headline, ladder, name_some};
 use crate::{
     brief::source_numbers,
     text::{i18n::tr, labels},
 };
 
-/// A check in words.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct BriefCheck {
-    pub question: NodeId,
-    /// Reference and short title of the question.
-    pub subject: String,
-    /// The level that was found.
-    pub level: String,
-    pub method: CheckMethod,
-    /// Empty for a test that was entered as an answer.
-    pub seen: String,
-    pub date: Date,
-    /// Name of the facilitator.
-    pub by: String,
-    /// Names of files, and other references.
-    pub evidence: Vec<String>,
-}
-
-impl BriefCheck {
-    /// Describes the `check` of `question`.
-    pub fn new(
-        workspace: &Workspace,
-        framework: &Framework,
-        question: &Node,
-        check: &Check,
-    ) -> Self {
-        Self {
-            question: question.id.clone(),
-            subject: labels::question_subject(framework, question),
-            level: labels::describe_statement(
-                framework,
-                question,
-                &AnswerValue::Option(check.level.clone()),
-            ),
-            method: check.method,
-            seen: check.seen.clone(),
-            date: check.date,
-            by: labels::member_name(workspace, check.by),
-            evidence: check
-                .evidence
-                .iter()
-                .map(|it| it.file_ref().map_or_else(|| it.to_string(), |file| file.name))
-                .collect(),
-        }
-    }
-
-    /// Says how, by whom and when it was checked, without a full stop.
-    pub fn byline(&self) -> String {
-        tr!(
-            "brief-check-by",
-            method = method_label(self.method),
-            name = &self.by,
-            day = labels::format_day(self.date)
-        )
-    }
-
-    /// Returns the byline with what was seen.
-    pub fn describe(&self) -> String {
-        match self.seen.as_str() {
-            "" => format!("{}.", self.byline()),
-            seen => format!("{}: {seen}", self.byline()),
-        }
-    }
-}
-
-/// Returns the checks to list with `review`: those that count in it, and for the latest review all
-/// of today's.
-pub fn listed_checks(workspace: &Workspace, review: &Review) -> BTreeMap<NodeId, Check> {
-    if workspace.review_after(review).is_some() {
-        return review.inputs.as_ref().map_or_default(|it| it.checks.clone());
-    }
-    let latest = workspace.latest_checks(workspace.planned_in(review));
-    let mut checks: BTreeMap<_, _> =
-        latest.into_iter().map(|(question, it)| (question, it.check)).collect();
-    if review.can_be_amended() {
-        checks.extend(review.inputs.iter().flat_map(|it| it.checks.clone()));
-    }
-    checks
-}
-
-/// Returns the label for a way of checking.
-pub fn method_label(method: CheckMethod) -> &'static str {
-    match method {
-        CheckMethod::Tested => tr!("brief-check-tested"),
-        CheckMethod::Document => tr!("brief-check-document"),
-    }
-}
-
 /// Says why a question deserves a check.
 pub fn describe_check_reason(reason: CheckReason) -> &'static str {
     match reason {
         CheckReason::OutvotedTest => tr!("brief-check-why-outvoted"),
-        CheckReason::Conflict => tr!("brief-check-why-conflict"),
         CheckReason::AnswerChanged => tr!("brief-check-why-changed"),
         CheckReason::EssentialClaimed => tr!("brief-check-why-essential"),
         CheckReason::DecidesTier => tr!("brief-check-why-tier"),
@@ -150,10 +58,10 @@ pub fn describe_standing_judgement(
 
 /// Returns the checks of rated questions.
 pub(super) fn describe_checks(source: &BriefSource<'_>) -> Vec<BriefCheck> {
-    let ScoredReview { framework, inputs, outcome, .. } = source.now;
+    let ScoredReview { review, framework, outcome, .. } = source.now;
     let describe = |it: &Node| {
         outcome.questions.get(&it.id)?.option?;
-        Some(BriefCheck::new(source.workspace, framework, it, inputs.checks.get(&it.id)?))
+        BriefCheck::counting(source.workspace, review, framework, it)
     };
     framework.questions().into_iter().filter_map(describe).collect()
 }

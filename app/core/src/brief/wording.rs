@@ -19,7 +19,10 @@ use muster_model::{
 };
 use muster_scoring::{
     advice::{QuestionStanding, find_standing},
-    answer::judgement::Severity,
+    answer::{
+        AnswerValue,
+        judgement::{Check, Severity},
+    },
     framework::{Framework, Node},
 };
 use serde::Serialize;
@@ -71,12 +74,16 @@ pub struct BriefFinding {
     /// The reason for accepting the risk, or the words of the retest that fixed it.
     pub note: String,
     pub accepted_on: Option<Date>,
+    /// The last day for which the risk is accepted.
+    pub accepted_until: Option<Date>,
     /// Ids of the questions behind it.
     pub questions: Vec<NodeId>,
     /// Their references and short titles.
     pub subjects: Vec<String>,
-    /// The latest check of its first question.
+    /// The lowest of its checks that stands.
     pub check: Option<BriefCheck>,
+    /// Its own checks, the earliest first.
+    pub checks: Vec<BriefCheck>,
     /// Whether its first question fell short, and no longer does.
     pub has_recovered: bool,
     /// Whether its rating has only recovered because those who reported the gap are silent.
@@ -128,10 +135,23 @@ impl BriefFinding {
             .then(|| tr!("brief-recovered-but-open", level = &self.level))
     }
 
-    /// Says when and why its risk was accepted; empty if it wasn't.
+    /// Says when, for how long and why its risk was accepted; empty if it wasn't.
     pub fn describe_acceptance(&self, today: Date) -> String {
-        let Some(day) = self.accepted_on else { return String::new() };
-        tr!("plan-accepted-on", day = format_near_day(day, today), reason = &self.note)
+        let Some(day) = self.accepted_on.map(|it| format_near_day(it, today)) else {
+            return String::new();
+        };
+        match self.accepted_until.map(|it| format_near_day(it, today)) {
+            None => tr!("plan-accepted-on", day = day, reason = &self.note),
+            Some(end) if self.has_acceptance_ended(today) => {
+                tr!("plan-accepted-ended", day = day, end = end, reason = &self.note)
+            }
+            Some(end) => tr!("plan-accepted-until", day = day, end = end, reason = &self.note),
+        }
+    }
+
+    /// Returns whether its risk was accepted for a time that is over.
+    pub fn has_acceptance_ended(&self, today: Date) -> bool {
+        self.accepted_until.is_some_and(|it| it < today)
     }
 
     /// Returns a line each for the consequence and management's response, as far as it has them.
@@ -150,24 +170,25 @@ impl BriefFinding {
     }
 }
 
-/// Words the findings of `list`, in its order, as they are listed beside the result of `shown`.
+/// Words `findings`, which belong to `list`, as they are listed beside the result of `shown`.
 pub(crate) fn describe_findings(
     workspace: &Workspace,
     list: &FindingList<'_>,
+    findings: &[ListedFinding],
     shown: Option<&Review>,
 ) -> Vec<BriefFinding> {
-    let before = shown.and_then(|it| workspace.previous_result(it));
+    let before = shown.and_then(|it| workspace.result_before(it));
     let Some(framework) = workspace.framework_of(list.newest) else { return Vec::new() };
     let rated = list.rated.and_then(|it| ScoredReview::new(workspace, it));
     let ranked = rated.map_or_default(|it| it.review.standings_for_findings(it.framework));
     let describe = |finding: &ListedFinding| {
         let question = finding.questions.first().and_then(|it| framework.node(it));
         let standing = question.and_then(|it| find_standing(&ranked, &it.id));
+        let lowest = question.and_then(|it| list.checks.lowest(&it.id));
+        let check = finding.check.as_ref().or(lowest.map(|it| &it.check));
         let rating = rated.zip(standing).filter(|(rated, standing)| {
             let id = &standing.question.id;
-            finding.check.is_none()
-                || finding.check.as_ref()
-                    == rated.review.check_of(id).or(rated.review.earlier_check(id))
+            check.is_none() || check == rated.review.check_of(id).or(rated.review.earlier_check(id))
         });
         let is_past = finding.change.as_ref().zip(before).is_some_and(|(change, before)| {
             let fixed =
@@ -176,10 +197,11 @@ pub(crate) fn describe_findings(
         });
         BriefFinding {
             is_past,
-            ..Wording { workspace, framework, list, shown, finding, question, rating }.describe()
+            ..Wording { workspace, framework, list, shown, finding, question, check, rating }
+                .describe()
         }
     };
-    list.findings.iter().map(describe).collect()
+    findings.iter().map(describe).collect()
 }
 
 /// Everything that the words of one finding come from.
@@ -190,7 +212,9 @@ struct Wording<'a> {
     shown: Option<&'a Review>,
     finding: &'a ListedFinding,
     question: Option<&'a Node>,
-    /// The rating of `question`, unless it was checked since.
+    /// The check that gives its level: its own, or else that of `question`.
+    check: Option<&'a Check>,
+    /// The rating of `question`, unless that rests on another check.
     rating: Option<(ScoredReview<'a>, &'a QuestionStanding<'a>)>,
 }
 
@@ -222,9 +246,16 @@ impl Wording<'_> {
         };
         let accepted = finding.change.as_ref().filter(|it| it.state == FindingState::Accepted);
         let subjects = finding.questions.iter().filter_map(|it| framework.node(it));
-        let check = question
-            .zip(finding.check.as_ref())
-            .map(|(question, check)| BriefCheck::new(workspace, framework, question, check));
+        let checks =
+            finding.checks.iter().filter_map(|it| BriefCheck::of_record(workspace, framework, it));
+        let checks: Vec<_> = checks.collect();
+        let checked_level = question.zip(self.check).map(|(question, check)| {
+            labels::describe_statement(
+                framework,
+                question,
+                &AnswerValue::Option(check.level.clone()),
+            )
+        });
         let rated_level = self.rating.map(|(rated, standing)| describe_level(rated, standing));
         BriefFinding {
             id: finding.id.clone(),
@@ -239,16 +270,18 @@ impl Wording<'_> {
             rating: self
                 .rating
                 .map_or_default(|(rated, standing)| self.describe_rating(rated, standing)),
-            level: rated_level.or(check.as_ref().map(|it| it.level.clone())).unwrap_or_default(),
+            level: rated_level.or(checked_level).unwrap_or_default(),
             consequence: finding.consequence.clone(),
             fix: fix.chars().take(MAX_TITLE).collect(),
             next_step,
             response: finding.response.clone(),
             note: self.note(),
             accepted_on: accepted.map(|it| it.occasion.day),
+            accepted_until: accepted.and(finding.accepted_until),
             questions: finding.questions.clone(),
             subjects: subjects.map(|it| labels::question_subject(framework, it)).collect(),
-            check,
+            check: checks.iter().rfind(|it| Some(&it.stored) == finding.check.as_ref()).cloned(),
+            checks,
             has_recovered: self.has_recovered(),
             is_silenced,
         }
@@ -256,7 +289,7 @@ impl Wording<'_> {
 
     fn has_recovered(&self) -> bool {
         let finding = self.finding;
-        let is_known = self.rating.is_some() || finding.check.is_some();
+        let is_known = self.rating.is_some() || self.check.is_some();
         is_known
             && !self.question.is_some_and(|it| self.list.is_judged(&it.id))
             && finding.level.is_some()
@@ -313,14 +346,18 @@ impl Wording<'_> {
             if !own.is_empty() {
                 return (own, ObservationSource::Facilitator);
             }
+            if let Some(words) = self.list.overwritten_words(finding) {
+                return (words.to_owned(), ObservationSource::Check);
+            }
             // A reason such as “a compromise” says less than the sentence of the level.
             return match (self.level_sentence(), self.agreed_reason()) {
                 (None, Some(reason)) => (reason.to_owned(), ObservationSource::Facilitator),
                 (sentence, _) => (sentence.unwrap_or_default(), ObservationSource::Framework),
             };
         }
-        let latest = finding.check.as_ref().filter(|_| finding.has_failed_check).map(|it| &it.seen);
-        let seen = latest.or(finding.opened.check.as_ref().map(|it| &it.seen));
+        let failed = finding.checks.iter().find(|it| self.list.has_failed(it)).map(|it| &it.check);
+        let failed = finding.check.as_ref().filter(|_| finding.has_failed_check).or(failed);
+        let seen = failed.map(|it| &it.seen).or(finding.opened.check.as_ref().map(|it| &it.seen));
         let text = if own.is_empty() { seen.cloned().unwrap_or_default() } else { own };
         (
             text,
@@ -365,7 +402,11 @@ impl Wording<'_> {
             finding.shortfall.as_ref().or(self.last_known_level()).or(finding.level.as_ref())?;
         let question = self.question.filter(|_| !self.has_recovered())?;
         let position = self.position_of_gap(level)?;
+        // Nobody chose the level of a check that belongs to another finding.
+        let is_of_other_check =
+            self.rating.is_none() && finding.check.is_none() && self.check.is_some();
         if self.is_outside_answers(position)
+            || is_of_other_check
             || self.list.rated.is_some_and(Review::is_imported)
             || self.framework.has_replies_as_levels()
         {
@@ -399,10 +440,7 @@ impl Wording<'_> {
     /// neither a rating nor a check now. The finding itself remembers only its lowest level.
     fn last_known_level(&self) -> Option<&OptionId> {
         let Self { workspace, finding, .. } = *self;
-        if self.rating.is_some()
-            || finding.check.is_some()
-            || finding.state() == FindingState::Fixed
-        {
+        if self.rating.is_some() || self.check.is_some() || finding.state() == FindingState::Fixed {
             return None;
         }
         let id = &self.question?.id;
@@ -418,7 +456,7 @@ impl Wording<'_> {
         if self.list.is_judged(&it.question.id) {
             level = tr!("board-judged", title = level);
         }
-        // The report of an earlier review has today's findings beside its own ratings.
+        // The plan of an earlier review has today's findings.
         let label = if self.shown.is_some_and(|shown| shown.ordinal < now.review.ordinal) {
             tr!("brief-rating-in", review = &now.review.title)
         } else {
@@ -435,16 +473,9 @@ impl Wording<'_> {
         let Some(change) = self.finding.change.as_ref().filter(|it| !it.state.is_open()) else {
             return String::new();
         };
-        let related = self
-            .list
-            .findings
-            .iter()
-            .filter(|it| it.questions.first() == self.finding.questions.first());
-        match self.list.passed_retest(self.finding) {
+        match self.finding.passed_retest() {
             // The retest may have been corrected or repeated since.
-            Some(check) if change.state == FindingState::Fixed && related.count() == 1 => {
-                check.seen.clone()
-            }
+            Some(check) if change.state == FindingState::Fixed => check.seen.clone(),
             Some(_) | None => change.note.clone(),
         }
     }

@@ -30,7 +30,7 @@ use muster_formats::{
 use muster_model::{
     content::edit::ImportedContent,
     control::{Member, ReviewState},
-    plan::ChangeActions,
+    plan::{ChangeActions, ImportActions},
     review::{ImportReview, ReviewedAssessment},
     rights::Permission,
     snapshot::{GuestHistory, Review, Workspace},
@@ -362,10 +362,14 @@ impl TableImport {
     }
 
     /// Returns the intent that changes the plan, if the table does.
-    pub(crate) fn to_actions(&self) -> Option<ChangeActions> {
+    pub(crate) fn to_actions(&self) -> Option<ImportActions> {
         let entries =
             self.plan_changes.as_ref().ok().filter(|it| !it.entries.is_empty())?.entries.clone();
-        Some(ChangeActions { assessment: self.assessment()?, review: self.context.review, entries })
+        Some(ImportActions(ChangeActions {
+            assessment: self.assessment()?,
+            review: self.context.review,
+            entries,
+        }))
     }
 
     /// Returns the frameworks to try for an earlier review: that of `preferred`, the workspace's

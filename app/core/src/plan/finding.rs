@@ -12,9 +12,10 @@ use muster_model::{
         findings::{FindingList, ListedFinding},
     },
 };
+use muster_scoring::answer::judgement::Severity;
 use serde::Serialize;
 
-use super::{PlanAction, Progress};
+use super::{LatestComment, PlanAction, Progress};
 use crate::brief::{BriefFinding, ObservationSource};
 
 /// A finding with its actions.
@@ -31,6 +32,11 @@ pub struct PlanFinding {
     pub suggestion: Option<PlanAction>,
     /// Whether fixing it takes a new check.
     pub needs_retest: bool,
+    /// Whether its work was reported done, and no facilitator has reacted yet.
+    #[serde(skip)]
+    pub awaits_check: bool,
+    /// The severity that was last signed, if a person has lowered it since.
+    pub signed_severity: Option<Severity>,
 }
 
 impl PlanFinding {
@@ -53,7 +59,9 @@ impl PlanFinding {
             listed: listed.clone(),
             actions,
             suggestion,
-            needs_retest: list.needs_retest(listed),
+            needs_retest: listed.needs_retest(),
+            awaits_check: list.awaits_check(listed),
+            signed_severity: None,
         }
     }
 
@@ -71,6 +79,11 @@ impl PlanFinding {
     /// Returns whether all its work is done, but no facilitator has ticked it yet.
     pub fn is_reported_done(&self) -> bool {
         self.finding.state.is_open() && !self.work().any(PlanAction::is_open)
+    }
+
+    /// Returns the latest comment on any of its actions.
+    pub fn latest_comment(&self) -> Option<&LatestComment> {
+        self.actions.iter().filter_map(|it| it.comment.as_ref()).max_by_key(|it| it.at)
     }
 
     /// Returns whether it is open, and no person has worded, weighed, checked or planned it.
@@ -93,7 +106,7 @@ impl PlanFinding {
     ) -> Option<RecordCheck> {
         let question = self.finding.questions.first()?.clone();
         let method = self.listed.check.as_ref().map_or_default(|it| it.method);
-        Some(RecordCheck { review, question, level, method, seen, date, evidence: Vec::new() })
+        Some(RecordCheck { method, ..RecordCheck::new(review, question, level, seen, date) })
     }
 
     /// Returns the `given` fields of a new action for this finding, with its link, and the

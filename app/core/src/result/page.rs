@@ -13,12 +13,15 @@ mod open;
 mod outlook;
 mod standing;
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, collections::BTreeSet};
 
-use muster_base::{ids::NodeId, time::Date};
+use muster_base::{
+    ids::{NodeId, OptionId},
+    time::Date,
+};
 use muster_model::{
     content::finding::{FindingState, Occasion, StateChange},
-    snapshot::{Review, Workspace, findings::ListedFinding},
+    snapshot::{Review, Workspace, findings::ListedFinding, reports::ReportVersion},
 };
 use muster_scoring::{answer::judgement::Severity, framework::Framework};
 use muster_system::local_time;
@@ -86,6 +89,14 @@ pub struct BoardSummary {
     pub open: Vec<OpenItem>,
     /// The gaps that none of those findings covers.
     pub gaps: FurtherGaps,
+    /// The findings of the last signed report that were deleted since, with the reason.
+    pub withdrawn: PageList,
+    /// Those whose severity a person has lowered since.
+    pub lowered: PageList,
+    /// The subjects that were fixed or passed a check after they were rated. Advice on their rating
+    /// is out of date.
+    #[serde(skip)]
+    pub recovered: BTreeSet<NodeId>,
     /// The total of the plan. Overruns are in its rows, because no earlier page need have had the
     /// same actions.
     pub total: String,
@@ -229,6 +240,7 @@ impl BoardSummary {
         let rated_in = (!review.can_be_amended() && is_in_later_month(today, judged_on))
             .then(|| format_month(judged_on, today));
         let gaps = FurtherGaps::new(&source);
+        let recovered = source.find_recovered();
         let status = match source.count_open(&gaps) {
             status if status.is_empty() || rated_in.is_none() => status,
             status => tr!("board-today", status = labels::lower_first(&status)),
@@ -256,8 +268,11 @@ impl BoardSummary {
             essentials: source.essentials(),
             open: open::list_open(&source),
             gaps,
+            withdrawn: list_withdrawn(plan),
+            lowered: list_lowered(plan),
             total: plan.total().describe_now(),
-            steps: source.steps(),
+            steps: source.steps(&recovered),
+            recovered,
             fixed: source.fixed(),
             strengths: source.strengths(),
             worse: PageList::new(tr!("board-worse"), source.moved(|it| it.is_worse)),
@@ -329,6 +344,18 @@ impl BoardSummary {
         }
     }
 
+    /// Returns a lead and a text each for the withdrawn findings and the lowered severities. Every
+    /// output has them.
+    pub fn revisions(&self) -> Vec<[String; 2]> {
+        let to_line = |list: &PageList| {
+            let texts: Vec<&str> =
+                list.entries.iter().map(|it| it.text.trim_end_matches('.')).collect();
+            (!texts.is_empty())
+                .then(|| [format!("{}:", list.heading), format!("{}.", texts.join("; "))])
+        };
+        [&self.withdrawn, &self.lowered].into_iter().filter_map(to_line).collect()
+    }
+
     /// Returns the items of `open` that are open findings.
     pub fn open_findings(&self) -> impl Iterator<Item = &OpenItem> + Clone {
         self.open.iter().filter(|it| it.state == Some(FindingState::Open))
@@ -350,7 +377,13 @@ impl PageSource<'_> {
 
     fn count_open(&self, gaps: &FurtherGaps) -> String {
         let critical = self.open_findings().filter(|it| it.severity == Severity::Critical).count();
-        let is_unrated = !self.brief.has_result() || self.review.rates_groups();
+        let has_no_list = self
+            .workspace
+            .reports
+            .shown
+            .as_ref()
+            .is_some_and(|it| it.version == ReportVersion::RatingsAlone);
+        let is_unrated = !self.brief.has_result() || self.review.rates_groups() || has_no_list;
         let open = match (critical, self.open_findings().count()) {
             (_, 0) if is_unrated => String::new(),
             (_, 0) if gaps.count > 0 => tr!("board-none-open-but", gaps = &gaps.counted),
@@ -359,11 +392,29 @@ impl PageSource<'_> {
             (n, _) => tr!("board-n-critical", n = n),
         };
         let accepted = self.plan.findings_in(FindingState::Accepted);
-        match accepted.filter(|it| it.finding.severity == Severity::Critical).count() {
+        let status = match accepted.filter(|it| it.finding.severity == Severity::Critical).count() {
             0 => open,
             n if critical > 0 => tr!("board-critical-also-accepted", open = open, n = n),
             n => join_filled(&[&open, &tr!("board-critical-accepted", n = n)], ". "),
+        };
+        match self.plan.withdrawn.iter().filter(|it| it.severity == Severity::Critical).count() {
+            0 => status,
+            n => join_filled(&[&status, &tr!("board-critical-withdrawn", n = n)], ". "),
         }
+    }
+
+    fn find_recovered(&self) -> BTreeSet<NodeId> {
+        let listed = self.plan.findings.iter().map(|it| &it.listed);
+        let fixed = listed.flat_map(|it| &it.questions).filter(|it| self.is_fixed_since(it));
+        let checks = self.workspace.check_log(self.plan.assessment);
+        let passed = checks.all_lowest().filter(|it| {
+            let known =
+                [self.review.check_of(&it.question), self.review.earlier_check(&it.question)];
+            !known.contains(&Some(&it.check))
+                && self.workspace.ordinal_of(it.place.review) >= Some(self.review.ordinal)
+        });
+        let all = fixed.chain(passed.map(|it| &it.question));
+        all.filter(|it| self.gap_found_since(it).is_none()).cloned().collect()
     }
 
     /// Returns an entry whose rating rests on `check`, or on answers alone.
@@ -457,14 +508,16 @@ impl PageSource<'_> {
         entries
     }
 
-    fn steps(&self) -> PageList {
+    fn steps(&self, recovered: &BTreeSet<NodeId>) -> PageList {
         if self.open_findings().next().is_some() {
             return PageList::default();
         }
         let explanation = &self.brief.explanation;
         let mut steps: Vec<_> = explanation.steps.iter().collect();
         // A subject whose finding was just closed is still rated as it was.
-        steps.retain(|it| self.brief.finding_state(&it.question).is_none());
+        steps.retain(|it| {
+            self.brief.finding_state(&it.question).is_none() && !recovered.contains(&it.question)
+        });
         let heading = match &explanation.next_tier {
             Some(tier) => tr!("board-steps-towards", tier = tier),
             None => tr!("board-steps").to_owned(),
@@ -527,10 +580,11 @@ impl PageSource<'_> {
                 tr!("labels-quoted", text = &finding.title)
             };
             let subject = subject.filter(|it| finding.questions.len() == 1 && !it.ends_with('?'));
-            let has_climbed = self
-                .framework
-                .zip(row.listed.shortfall.as_ref())
-                .is_some_and(|(framework, level)| row.listed.is_improved_by(framework, level));
+            let has_climbed = self.framework.zip(row.listed.shortfall.as_ref()).is_some_and(
+                |(framework, level)| {
+                    row.listed.is_improved_by(framework, level) && is_gap(framework, finding, level)
+                },
+            );
             let text = match (seen, subject) {
                 // The subject is still a gap, and the words of its retest describe what remains.
                 (_, Some(subject)) if has_climbed => tr!("board-fixed-step", title = subject),
@@ -579,6 +633,33 @@ impl PageSource<'_> {
         };
         moved.into_iter().map(describe).collect()
     }
+}
+
+/// Returns whether `level` is below what the framework expects of the subject of `finding`.
+fn is_gap(framework: &Framework, finding: &BriefFinding, level: &OptionId) -> bool {
+    let scale = finding.questions.first().and_then(|it| framework.scale_of(framework.node(it)?));
+    scale.is_some_and(|scale| {
+        scale.levels().take(scale.sufficient_position()).any(|it| it.id == *level)
+    })
+}
+
+fn list_withdrawn(plan: &PlanView) -> PageList {
+    PageList::new(
+        tr!("board-withdrawn"),
+        plan.withdrawn.iter().map(|it| PageEntry::plain(it.describe())),
+    )
+}
+
+fn list_lowered(plan: &PlanView) -> PageList {
+    let describe = |row: &PlanFinding| {
+        let now = labels::severity(row.finding.severity).to_lowercase();
+        Some(PageEntry::plain(format!(
+            "{} ({now}, {})",
+            row.finding.title,
+            row.describe_lowering()?
+        )))
+    };
+    PageList::new(tr!("board-lowered"), plan.findings.iter().filter_map(describe))
 }
 
 fn is_in_later_month(day: Date, other: Date) -> bool {

@@ -1,6 +1,9 @@
 //! The people who have to update Muster before the team can sync again.
 
-use muster_base::{ids::DeviceId, version::OtherFormat};
+use muster_base::{
+    ids::{DeviceId, MemberId},
+    version::OtherFormat,
+};
 use muster_model::control::Member;
 use muster_sync::{
     node::state::{SyncState, SyncedWorkspace, delivery::is_facilitator},
@@ -71,6 +74,35 @@ pub fn describe_needed_update(synced: &SyncedWorkspace) -> Option<Advice> {
     } else {
         describe_likely_update(&older)
     })
+}
+
+/// Returns the colleagues who last used an older format.
+pub fn members_to_update(synced: &SyncedWorkspace) -> Vec<MemberId> {
+    let SyncedWorkspace { workspace, sync } = synced;
+    let colleagues =
+        workspace.members.values().filter(|it| it.removed.is_none() && workspace.me != Some(it.id));
+    colleagues
+        .filter(|it| format_of_member(sync, it) == Some(OtherFormat::Older))
+        .map(|it| it.id)
+        .collect()
+}
+
+/// Names the devices that were last seen with an older format, before a step that they would miss:
+/// the end of collecting, a signature or a removal.
+pub fn describe_older_devices(synced: &SyncedWorkspace) -> Option<Advice> {
+    let SyncedWorkspace { workspace, sync } = synced;
+    let mut names = Vec::new();
+    for member in workspace.members.values().filter(|it| it.removed.is_none()) {
+        let older = member
+            .own_devices()
+            .filter(|it| format_of_device(sync, it.device) == Some(OtherFormat::Older));
+        names.extend(
+            older.map(|it| tr!("versions-device-of", name = &member.name, device = &it.name)),
+        );
+    }
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let headline = tr!("versions-older-devices", names = labels::join_names(&names));
+    (!names.is_empty()).then(|| Advice::new(headline, tr!("versions-older-devices-means")))
 }
 
 /// Names people who had an older Muster at the last contact, and may have updated since.

@@ -563,7 +563,8 @@ pub fn finding_field(field: FindingField) -> &'static str {
         FindingField::Consequence => tr!("brief-consequence"),
         FindingField::Advice => tr!("plan-advice"),
         FindingField::Response => tr!("brief-response"),
-        FindingField::State => tr!("plan-field-status"),
+        FindingField::AcceptedUntil => tr!("plan-risk-until"),
+        FindingField::State | FindingField::Unchecked => tr!("plan-field-status"),
     }
 }
 

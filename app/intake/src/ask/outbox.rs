@@ -155,13 +155,14 @@ pub fn compose_thanks(
     compose_shared(context, &shared, members, sync_files, &mut BTreeSet::new())
 }
 
-/// Composes the mail that brings the team's new relay to `members`.
-pub(super) fn compose_new_relay(
+/// Composes a mail with the same `text` to `members`.
+pub(super) fn compose_news(
     context: RequestContext<'_>,
+    text: RequestText,
     members: &[MemberId],
     sync_files: &SyncFiles,
 ) -> Vec<OutgoingFile> {
-    let shared = SharedText { text: context.write_new_relay(), postscript: None };
+    let shared = SharedText { text, postscript: None };
     compose_shared(context, &shared, members, sync_files, &mut BTreeSet::new())
 }
 

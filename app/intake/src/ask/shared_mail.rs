@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::time::Date;
+use muster_core::text::versions::with_download_address;
 use muster_core::{
     brief::Brief,
     collect::asked::find_sections,
@@ -86,6 +87,19 @@ impl RequestContext<'_> {
         ];
         let subject = tr!("ask-relay-subject", name = &self.workspace.name);
         RequestText { subject, body: paragraphs.join("\n\n") }
+    }
+
+    /// Writes the mail that asks colleagues to update Muster.
+    pub(crate) fn write_update_request(&self) -> RequestText {
+        let paragraphs = [
+            tr!("ask-hello-all").to_owned(),
+            format!("{} {}", with_download_address(tr!("ask-update-body")), tr!("ask-update-kept")),
+            format!("{}\n{}\n", tr!("ask-thanks"), self.sender()),
+        ];
+        RequestText {
+            subject: tr!("ask-update-subject", name = &self.workspace.name),
+            body: paragraphs.join("\n\n"),
+        }
     }
 
     /// Writes the thanks: the result as reports give it, and the work that is open today, by owner.

@@ -25,7 +25,7 @@ use muster_model::{
     snapshot::{GuestHistory, Workspace, progress::Progress},
 };
 use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion, Recording};
-use muster_sync::node::command::{AttachedFile, AttachedTo};
+use muster_sync::node::command::AttachedFile;
 use serde::Serialize;
 
 use super::{AnswerChoice, AnswerDoubt, ReceivedAnswer, ReceivedResponse, UnreadLine};
@@ -278,7 +278,7 @@ impl PreviewedResponse {
         let file = self.response.original.as_ref()?;
         Some(AttachedFile {
             review: self.response.review,
-            to: AttachedTo::Answer((!self.is_own).then_some(guest)),
+            guest: (!self.is_own).then_some(guest),
             question: change.question.clone(),
             name: file.name.clone(),
             bytes: file.bytes.clone(),

@@ -52,7 +52,8 @@ fn describe_grounds(facts: &ReportFacts, brief: &Brief) -> [(String, String); 5]
         let day = labels::format_day(check.date);
         format!("{} ({}, {day})", check.subject, labels::lower_first(method_label(check.method)))
     };
-    let checks: Vec<_> = brief.checks.iter().chain(&facts.later_checks).map(name_check).collect();
+    let mut checks: Vec<_> = facts.checks.iter().map(name_check).collect();
+    checks.dedup();
     let examined =
         if checks.is_empty() { tr!("board-checked-none").to_owned() } else { checks.join("; ") };
     let judged = facts.values.iter().filter(|it| brief.judgements.contains(&it.id));

@@ -1,7 +1,7 @@
 //! The cover of the report.
 
 use muster_core::{
-    result::sign_off::SignOffRowState,
+    result::{sign_off::SignOffRowState, version::ReportStanding},
     text::{
         i18n::tr,
         labels::{self, join_filled},
@@ -16,6 +16,8 @@ const MAX_FACT: usize = 200;
 
 pub(super) fn compose_cover(facts: &ReportFacts) -> Cover {
     let review = &facts.review;
+    let is_update = facts.standing == ReportStanding::Update;
+    let day = labels::format_day(review.as_of);
     let mut pairs = vec![
         pair(tr!("reports-scope"), &shorten(&facts.assessment.scope, MAX_FACT)),
         pair(tr!("reports-review"), &shorten(&review.title, MAX_FACT)),
@@ -31,13 +33,19 @@ pub(super) fn compose_cover(facts: &ReportFacts) -> Cover {
             .map(|it| it.name.as_str())
             .collect();
         let names = (names.len() <= MAX_SIGNERS).then(|| names.join("\n"));
-        pairs.extend(names.map(|it| pair(tr!("reports-signed-by"), &it)));
+        let label =
+            if is_update { tr!("reports-ratings-signed-by") } else { tr!("reports-signed-by") };
+        pairs.extend(names.map(|it| pair(label, &it)));
     }
     pairs.retain(|(_, value)| !value.is_empty());
     let [result, remark] = describe_result(facts).unwrap_or_default();
     Cover {
         client: facts.workspace.clone(),
-        occasion: tr!("reports-occasion", day = labels::format_day(review.as_of)),
+        occasion: if is_update {
+            tr!("reports-occasion-update", day = labels::format_day(facts.plan.day), signed = day)
+        } else {
+            tr!("reports-occasion", day = day)
+        },
         result,
         remark,
         facts: pairs,

@@ -33,6 +33,7 @@ pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
         unfixed.sort_by_key(|it| Reverse(it.finding.severity));
         out.extend(unfixed.into_iter().map(|it| Block::Finding(finding_sheet(it, facts))));
         out.extend(list_fixed(plan, page));
+        out.extend(list_withdrawn(plan, page));
     }
     if let Some(table) = work_table(plan, closed_work(plan)) {
         out.extend([Block::Heading(tr!("reports-closed-actions").to_owned()), table]);
@@ -58,6 +59,17 @@ fn list_fixed(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
     vec![Block::Heading(page.fixed.heading.clone()), Block::List(lines)]
 }
 
+fn list_withdrawn(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
+    if plan.withdrawn.is_empty() {
+        return Vec::new();
+    }
+    let lines = plan
+        .withdrawn
+        .iter()
+        .map(|it| tr!("board-finding-titled", n = it.number, title = it.describe()));
+    vec![Block::Heading(page.withdrawn.heading.clone()), Block::List(lines.collect())]
+}
+
 /// Returns the actions that were done or dropped. With those of the roadmap, they add up to the
 /// total.
 fn closed_work(plan: &PlanView) -> Vec<WorkRow<'_>> {
@@ -76,10 +88,15 @@ fn finding_sheet(row: &PlanFinding, facts: &ReportFacts) -> FindingSheet {
     let work: Vec<String> = row.work().map(describe_action).collect();
     let acceptance = finding.describe_acceptance(facts.plan.day);
     let mut fields = vec![
+        pair(
+            tr!("brief-severity"),
+            &row.describe_lowering()
+                .map_or_default(|it| format!("{}, {it}", labels::severity(finding.severity))),
+        ),
         pair(tr!("reports-question"), explaining_question(finding, facts)),
         pair(tr!("brief-observation"), &finding.statement()),
         pair(tr!("reports-note"), value.map_or("", |it| it.remark)),
-        pair(tr!("brief-seen"), &describe_check(finding).unwrap_or_default()),
+        pair(tr!("brief-seen"), &describe_checks(finding)),
         pair(tr!("brief-consequence"), &finding.consequence),
         pair(tr!("plan-advice"), if needs_advice { &finding.next_step } else { "" }),
         pair(tr!("reports-action"), &work.join("\n")),
@@ -106,12 +123,22 @@ fn explaining_question<'a>(finding: &BriefFinding, facts: &'a ReportFacts) -> &'
     }
 }
 
-fn describe_check(finding: &BriefFinding) -> Option<String> {
-    let check: &BriefCheck = finding.check.as_ref()?;
-    // The words of a check are printed once.
-    let seen =
-        if finding.observation.contains(&check.seen) { check.byline() } else { check.describe() };
-    Some([&[seen], check.evidence.as_slice()].concat().join("\n"))
+/// Describes the finding's own checks, the earliest first.
+fn describe_checks(finding: &BriefFinding) -> String {
+    let describe = |check: &BriefCheck| {
+        let seen = match finding.checks.as_slice() {
+            // The words of an only check are printed once.
+            [_] if finding.observation.contains(&check.seen) => check.byline(),
+            [_] => check.describe(),
+            _ => tr!(
+                "reports-check-with-level",
+                check = labels::with_full_stop(&check.describe()),
+                level = &check.level
+            ),
+        };
+        [&[seen], check.evidence.as_slice()].concat()
+    };
+    finding.checks.iter().flat_map(describe).collect::<Vec<_>>().join("\n")
 }
 
 fn describe_action(action: &PlanAction) -> String {

@@ -4,6 +4,7 @@ use muster_core::{
     result::{
         page::{DECISION_ROOM, SUMMARY_ROOM},
         sign_off::SignOffRowState,
+        version::ReportStanding,
     },
     text::{day::format_near_day, i18n::tr, labels},
 };
@@ -31,7 +32,10 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
         head: [
             join_filled(&[&shorten(&facts.workspace, 60), &shorten(subject, 60)], " · "),
             join_filled(
-                &[&shorten(&facts.review.marking, 40), &labels::format_day(facts.plan.day)],
+                &[
+                    &shorten(&facts.review.marking, 40),
+                    &facts.name_version().unwrap_or_else(|| labels::format_day(facts.plan.day)),
+                ],
                 " · ",
             ),
         ],
@@ -77,7 +81,8 @@ pub(super) fn explain_missing_result(facts: &ReportFacts) -> &'static str {
     }
 }
 
-/// Names the author, the signers once all have signed, and the day of a correction.
+/// Names the author, the signers once all have signed, the day of a correction, and what an update
+/// leaves unsigned.
 pub(super) fn describe_signatures(facts: &ReportFacts) -> String {
     let author = shorten(&facts.review.prepared_by, 80);
     let signed = facts
@@ -89,12 +94,16 @@ pub(super) fn describe_signatures(facts: &ReportFacts) -> String {
     let prepared = (!author.is_empty() && !names.contains(&author.as_str()))
         .then(|| tr!("brief-prepared-by-name", name = &author));
     let joined = labels::join_names(&names);
+    let is_update = facts.standing == ReportStanding::Update;
     let signers = match names.len() {
         0 => None,
         // Shortening could cut off the remark on a device.
-        1..=MAX_SIGNERS if joined.chars().count() <= 120 => {
-            Some(tr!("board-signed-by", names = joined))
-        }
+        1..=MAX_SIGNERS if joined.chars().count() <= 120 => Some(if is_update {
+            let day = facts.signed_on.map_or_default(|it| format_near_day(it, facts.plan.day));
+            tr!("board-ratings-signed-by", day = day, names = joined)
+        } else {
+            tr!("board-signed-by", names = joined)
+        }),
         _ => Some(facts.sign_off.headline.clone()),
     };
     let corrected = facts
@@ -102,7 +111,7 @@ pub(super) fn describe_signatures(facts: &ReportFacts) -> String {
         .corrected_on
         .map(|it| tr!("board-corrected", day = format_near_day(it, facts.plan.day)));
     let renamed = facts.review.changed_titles.iter().map(|it| shorten(it, 120));
-    [prepared, signers, corrected]
+    [prepared, signers, corrected, is_update.then(|| tr!("board-list-unsigned").to_owned())]
         .into_iter()
         .flatten()
         .chain(renamed)

@@ -10,6 +10,7 @@ use muster_base::ids::NodeId;
 use muster_core::{
     brief::{Brief, Step, suggest_fix},
     plan::{PlanAction, PlanFinding, PlanRoutine, PlanView, RoutineRun},
+    result::page::BoardSummary,
     text::{
         i18n::tr,
         labels::{self, join_filled},
@@ -71,7 +72,11 @@ pub(super) fn compose_roadmap(facts: &ReportFacts) -> Vec<Block> {
 fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 3] {
     let [mut urgent, mut for_tier, mut later] = <[Phase<'_>; 3]>::default();
     let gaps = facts.page.as_ref().map_or(&[][..], |it| &it.gaps.all);
-    let steps = facts.brief.as_ref().map_or_default(|it| steps_to_tier(it, gaps));
+    let steps = facts
+        .brief
+        .as_ref()
+        .zip(facts.page.as_ref())
+        .map_or_default(|(brief, page)| steps_to_tier(brief, page));
     let is_step = |question: &NodeId| steps.iter().any(|it| it.question == *question);
     let mut listed = BTreeSet::new();
     for row in &facts.plan.findings {
@@ -116,11 +121,12 @@ fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 3] {
     [urgent, for_tier, later]
 }
 
-/// Returns the steps to the next tier, except those whose finding was fixed since the rating.
-fn steps_to_tier<'a>(brief: &'a Brief, gaps: &[Shortfall]) -> Vec<&'a Step> {
+/// Returns the steps to the next tier, except those that were taken since the rating.
+fn steps_to_tier<'a>(brief: &'a Brief, page: &BoardSummary) -> Vec<&'a Step> {
     let is_current = |step: &&Step| {
-        brief.finding_state(&step.question) != Some(FindingState::Fixed)
-            || gaps.iter().any(|it| it.question == step.question)
+        !page.recovered.contains(&step.question)
+            && (brief.finding_state(&step.question) != Some(FindingState::Fixed)
+                || page.gaps.all.iter().any(|it| it.question == step.question))
     };
     let explanation = &brief.explanation;
     explanation

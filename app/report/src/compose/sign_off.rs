@@ -28,6 +28,9 @@ pub(super) fn compose_sign_off(facts: &ReportFacts) -> Vec<Block> {
             .map(|it| cells([&it.name, &it.text, &it.fingerprint].map(String::clone)));
         out.push(table(&sign_off.headline, columns(&header()), rows.collect()));
     }
+    out.extend(
+        facts.name_update().map(|it| Block::Text(format!("{it}. {}.", tr!("board-list-unsigned")))),
+    );
     out.extend(signature_lines(facts));
     out
 }

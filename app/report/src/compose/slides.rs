@@ -40,7 +40,12 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
     let byline = [
         describe_signatures(facts),
         join_filled(
-            &[&tr!("slides-as-of", day = labels::format_day(facts.plan.day)), &review.marking],
+            &[
+                &facts.name_version().unwrap_or_else(|| {
+                    tr!("slides-as-of", day = labels::format_day(facts.plan.day))
+                }),
+                &review.marking,
+            ],
             " · ",
         ),
         join_filled(&[&notice, facts.brief.as_ref().map_or("", |it| &it.recalculation)], " · "),
@@ -55,6 +60,7 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
         // Without a plan, its slide goes to further findings.
         let room = if plan.is_some() { MAX_FINDINGS } else { 2 * MAX_FINDINGS };
         slides.extend(finding_slides(brief, page, room));
+        slides.extend(revision_slide(page));
         slides.extend(plan);
         slides.extend(decision_slide(facts, brief, page));
     } else {
@@ -78,7 +84,13 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
             .collect(),
         date: review.as_of.to_string(),
         footer: join_filled(
-            &[&notice, &review.marking, &facts.workspace, &code.unwrap_or_default()],
+            &[
+                &notice,
+                &facts.name_update().unwrap_or_default(),
+                &review.marking,
+                &facts.workspace,
+                &code.unwrap_or_default(),
+            ],
             " · ",
         ),
         language: i18n::current_locale().code(),
@@ -172,6 +184,20 @@ fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
         footnote: explain_asterisk(&lists),
         content: SlideContent::Lists(lists),
         notes: to_lines(brief.change.iter().chain(&brief.since)),
+    })
+}
+
+/// Shows the findings that were withdrawn or lowered since the last signature.
+fn revision_slide(page: &BoardSummary) -> Option<Slide> {
+    let lists = [&page.withdrawn, &page.lowered].into_iter().filter(|it| !it.entries.is_empty());
+    let lists: Vec<_> = lists.map(|it| PrintedList::new(it, MAX_LINES, MAX_LINE)).collect();
+    lists.first()?;
+    Some(Slide {
+        topic: tr!("brief-findings"),
+        title: tr!("slides-revisions").to_owned(),
+        footnote: String::new(),
+        content: SlideContent::Lists(lists),
+        notes: page.revisions().iter().map(|it| it.join(" ")).collect(),
     })
 }
 

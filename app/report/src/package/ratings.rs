@@ -1,10 +1,7 @@
 //! The table of a package: each question with its rating, its checks and its files.
 
 use muster_base::ids::NodeId;
-use muster_core::{
-    brief::{BriefCheck, method_label},
-    text::i18n::tr,
-};
+use muster_core::{brief::method_label, text::i18n::tr};
 
 use super::{EntryKey, PackageContents, PackageEntry, checks_by_question};
 use crate::{
@@ -14,12 +11,12 @@ use crate::{
     workbook::{WorkbookSheet, write_sheets},
 };
 
-/// Writes the workbook. A question that was checked again after the review has a second row.
+/// Writes the workbook. A question has a row for each of its checks.
 pub(super) fn write_table(
     source: ReportSource<'_>,
     contents: &PackageContents,
 ) -> Result<Vec<u8>, ReportError> {
-    let ReportSource { workspace, review, framework } = source;
+    let ReportSource { workspace, review, .. } = source;
     let header = [
         tr!("reports-dimension"),
         tr!("reports-question"),
@@ -37,15 +34,8 @@ pub(super) fn write_table(
     for value in gather_values(source) {
         let level = describe_level(&value);
         let rating = [value.dimension, value.title, level, value.remark.to_owned()];
-        let of_question = checks.get(&value.id).into_iter().flatten().filter_map(|check| {
-            let it = BriefCheck::new(workspace, framework, framework.node(&value.id)?, check);
-            Some([
-                method_label(it.method).to_owned(),
-                it.level,
-                it.date.to_string(),
-                it.by,
-                it.seen,
-            ])
+        let of_question = checks.get(&value.id).into_iter().flatten().cloned().map(|it| {
+            [method_label(it.method).to_owned(), it.level, it.date.to_string(), it.by, it.seen]
         });
         let mut checks: Vec<_> = of_question.collect();
         checks.resize_with(checks.len().max(1), Default::default);

@@ -200,7 +200,7 @@ fn agreed_sheet(record: &RecordFacts) -> WorkbookSheet {
 }
 
 fn check_sheet(record: &RecordFacts) -> WorkbookSheet {
-    let rows = record.checks.iter().map(|it| {
+    let rows = record.checks.iter().chain(&record.other_checks).map(|it| {
         [
             SheetCell::text(&it.subject),
             SheetCell::text(labels::capitalize(&it.level)),
@@ -209,6 +209,9 @@ fn check_sheet(record: &RecordFacts) -> WorkbookSheet {
             SheetCell::text(&it.by),
             SheetCell::text(&it.seen),
             SheetCell::text(it.evidence.join("; ")),
+            SheetCell::text(it.describe_state()),
+            SheetCell::text(&it.id),
+            SheetCell::text(it.retests.join("; ")),
         ]
     });
     let header = [
@@ -219,6 +222,9 @@ fn check_sheet(record: &RecordFacts) -> WorkbookSheet {
         tr!("reports-by"),
         tr!("brief-seen"),
         tr!("reports-evidence-head"),
+        tr!("plan-field-status"),
+        tr!("package-check"),
+        tr!("reports-check-retests"),
     ];
     sheet(tr!("report-section-checks"), header, rows.collect())
 }

@@ -11,7 +11,7 @@ use muster_model::{
     rights::refusal::Refusal,
 };
 use muster_scoring::answer::evidence::{Evidence, MAX_FILE};
-use muster_sync::node::command::{AttachedFile, AttachedTo};
+use muster_sync::node::command::AttachedFile;
 use muster_system::local_time;
 
 use super::{
@@ -154,15 +154,8 @@ pub(crate) fn attach_chosen_file(cx: &mut PageContext<'_, AnswerPageState>) {
             Some(Ok(FileContent { name, bytes })) => {
                 let AnswerPlace { workspace, review, question, guest } = place;
                 let kind = expected_kind(cx, review, &question).unwrap_or_default();
-                let attached = AttachedFile {
-                    review,
-                    to: AttachedTo::Answer(guest),
-                    question,
-                    name,
-                    bytes,
-                    kind,
-                    date: None,
-                };
+                let attached =
+                    AttachedFile { review, guest, question, name, bytes, kind, date: None };
                 cx.push_effect(Effect::Attach(workspace, attached));
             }
         }

@@ -14,6 +14,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use egui::Ui;
 use muster_base::ids::{ActionId, MemberId};
+use muster_core::setup::{relay_move::LeftBehind, updates::members_to_update};
 use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::Outcome,
@@ -143,7 +144,12 @@ impl AskDialog {
                 vec![data::row_of_facilitator(cx.synced_workspace()?, review)?]
             }
             RequestMedium::NewRelay => {
-                data::rows_left_behind(cx.synced_workspace()?, review, &book, cx.now)
+                let synced = cx.synced_workspace()?;
+                data::rows_for_news(synced, review, &book, LeftBehind::new(synced, cx.now).members)
+            }
+            RequestMedium::Update => {
+                let synced = cx.synced_workspace()?;
+                data::rows_for_news(synced, review, &book, members_to_update(synced))
             }
             RequestMedium::Status => {
                 data::rows_of_owners(workspace, review, &book, local_time::local_day(cx.now))

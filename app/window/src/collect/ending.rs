@@ -8,6 +8,7 @@ use muster_core::{
     discuss::discussion,
     navigation::screen::Screen,
     next_step,
+    setup::updates::describe_older_devices,
     text::{advice::Advice, i18n::tr, labels},
 };
 use muster_model::{
@@ -85,6 +86,7 @@ fn draw_end_dialog(
             }
             Err(reason) => drop(text::small(ui, reason)),
         }
+        warnings.extend(cx.synced_workspace().and_then(|it| describe_older_devices(it)));
         dialog::scrolled(ui, |ui| feedback::warnings(ui, warnings));
         let button = Button::primary(confirm)
             .ignores_enter()

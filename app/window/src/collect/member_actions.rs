@@ -4,6 +4,7 @@ pub mod data;
 
 use egui::Ui;
 use muster_base::ids::MemberId;
+use muster_core::setup::updates::describe_older_devices;
 use muster_core::{
     people::{erase_person::ErasePerson, make_owner::HandedOver},
     text::{advice, i18n::tr, labels},
@@ -100,6 +101,11 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let needs_file = leaving_warning.is_some();
     texts.warning = texts.warning.or(leaving_warning);
     texts.add_cautions(workspace, cautions);
+    if let Some(older) =
+        open.action.removed_author(synced).and_then(|_| describe_older_devices(synced))
+    {
+        texts.details.push(format!("{}. {}", older.headline, older.remedy));
+    }
     texts.details.extend(folder_warning.clone());
     let syncing = open.exchange.is_running().then_some(tr!("people-syncing-first"));
     let mut has_withdrawn = false;

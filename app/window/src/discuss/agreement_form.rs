@@ -167,7 +167,7 @@ pub(super) fn ui(
             ui.scroll_to_cursor(Some(egui::Align::Center));
         }
         if question.why_not.is_none() && Button::ghost(tr!("notes-check")).ui(ui).clicked() {
-            super::checks::begin(cx, &card.id);
+            super::check_form::begin(cx, &card.id);
         }
     });
     if shows_details {

@@ -398,7 +398,7 @@ fn draw_check_button(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question:
         && discuss::checks::may_judge(cx, shown.review)
         && Button::secondary(tr!("notes-check")).ui(ui).clicked()
     {
-        discuss::checks::begin(cx, question);
+        discuss::check_form::begin(cx, question);
     }
 }
 

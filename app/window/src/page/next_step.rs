@@ -68,7 +68,7 @@ pub fn draw_button<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
     let Some(label) = label(cx) else { return };
     let step = find(cx);
     let mut button = Button::primary(&label).ignores_enter();
-    if let NextStep::Rate { title, .. } = step.as_ref() {
+    if let NextStep::Rate { title, .. } | NextStep::ConfirmDone { title, .. } = step.as_ref() {
         button = button.hint(title);
     } else if *step == NextStep::Sign && cx.state.screen == Screen::Result {
         button = button.name(tr!("results-sign-name"));

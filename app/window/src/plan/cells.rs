@@ -342,6 +342,14 @@ impl<'a> Rows<'a, '_> {
         });
         if suggested.is_some() {
             draw_suggestion_mark(ui);
+            // Otherwise the cell marks the former owner.
+            grid::warning(
+                ui,
+                &action
+                    .former_owner
+                    .as_ref()
+                    .map_or_default(|it| tr!("plan-owner-left", name = it)),
+            );
         }
     }
 

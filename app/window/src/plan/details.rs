@@ -3,7 +3,6 @@
 use egui::Ui;
 use muster_base::ids::{ActionId, NodeId};
 use muster_core::{
-    brief::BriefCheck,
     plan::{PlanAction, PlanFinding, history},
     text::{
         day::format_near_day,
@@ -28,6 +27,7 @@ use super::{
     grid,
 };
 use crate::{
+    page::evidence,
     theme::{self, icon},
     widgets::{Button, layout, picker, popup, text},
 };
@@ -72,9 +72,8 @@ impl Rows<'_, '_> {
         only: Option<&PlanAction>,
     ) {
         let finding = &row.finding;
-        let checked = finding.check.as_ref().map_or_default(BriefCheck::byline);
         let basis = join_filled(
-            &[&finding.subjects.join("; "), finding.rating.trim_end_matches('.'), &checked],
+            &[&finding.subjects.join("; "), finding.rating.trim_end_matches('.')],
             " · ",
         );
         if !basis.is_empty() {
@@ -106,6 +105,7 @@ impl Rows<'_, '_> {
                 &action.description,
             );
         }
+        self.draw_checks(ui, row);
         let actions: Vec<_> = row.actions.iter().filter_map(|it| self.action(it.id)).collect();
         self.draw_history(ui, Some(&row.listed), &actions);
         if let Some(action) =
@@ -115,6 +115,22 @@ impl Rows<'_, '_> {
         }
         if self.may_plan {
             draw_links(ui, |ui| self.draw_finding_links(ui, row, only));
+        }
+    }
+
+    fn draw_checks(&mut self, ui: &mut Ui, row: &PlanFinding) {
+        if !row.finding.checks.is_empty() {
+            draw_caption(ui, tr!("agree-checks"));
+        }
+        for check in &row.finding.checks {
+            let is_above = row.finding.observation == check.seen;
+            let words = if is_above { check.byline() } else { check.describe() };
+            grid::padded(ui, |ui| {
+                text::body(ui, &format!("{} · {words}", labels::capitalize(&check.level)));
+                for piece in &check.stored.evidence {
+                    ui.horizontal_wrapped(|ui| evidence::ui(ui, self.cx, check.stored.by, piece));
+                }
+            });
         }
     }
 
@@ -132,10 +148,19 @@ impl Rows<'_, '_> {
                 });
             }
             if Button::link(tr!("plan-risk")).ui(ui).clicked() {
-                self.cx.page_state.page.dialog = Some(StateDialog::acceptance(finding));
+                self.cx.page_state.page.dialog =
+                    Some(StateDialog::acceptance(finding, self.view.day));
+            }
+            // The tick asks for a retest.
+            let can_be_checked = !row.needs_retest && !finding.questions.is_empty();
+            if can_be_checked && Button::link(tr!("notes-check")).ui(ui).clicked() {
+                self.cx.page_state.page.dialog = Some(StateDialog::retest(finding, self.view.day));
             }
         } else if Button::link(tr!("plan-reopen")).ui(ui).clicked() {
             self.set_state(finding, FindingState::Open);
+        }
+        if finding.accepted_on.is_some() && Button::link(tr!("plan-risk-again")).ui(ui).clicked() {
+            self.cx.page_state.page.dialog = Some(StateDialog::acceptance(finding, self.view.day));
         }
         if !row.listed.title.is_empty() {
             let name = tr!("results-findings-question");
@@ -157,11 +182,16 @@ impl Rows<'_, '_> {
                 if is_reopening { tr!("plan-keep-fixed") } else { tr!("results-findings-remove") };
             if picker::list_entry(ui, false, label).clicked() {
                 let headline = if is_reopening { tr!("board-fixed") } else { tr!("plan-deleted") };
-                self.commit(
-                    &DeleteFinding { review: self.shown.review.id, id: finding.id.clone() },
-                    headline,
-                    &finding.title,
-                );
+                let intent = DeleteFinding {
+                    review: self.shown.review.id,
+                    id: finding.id.clone(),
+                    reason: String::new(),
+                };
+                if self.cx.prepare(&intent).is_ok() {
+                    self.commit(&intent, headline, &finding.title);
+                } else {
+                    self.cx.page_state.page.dialog = Some(StateDialog::withdrawal(finding));
+                }
             }
             if let Some(action) = only.filter(|_| row.suggestion.is_none()) {
                 ui.separator();

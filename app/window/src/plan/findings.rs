@@ -1,7 +1,7 @@
 //! The table of findings. A finding with one action is one row with one tick; further actions are
 //! indented rows.
 
-use egui::{TextStyle, Ui};
+use egui::{Label, RichText, TextStyle, Ui};
 use muster_base::ids::{Name, ReviewId};
 use muster_core::{
     brief::BriefFinding,
@@ -27,7 +27,7 @@ use super::{
     grid::{self, Column},
 };
 use crate::{
-    theme::{self, ColorPair},
+    theme::{self, ColorPair, icon},
     widgets::{Button, cell, layout, picker, text},
 };
 
@@ -91,6 +91,7 @@ impl<'a> Rows<'a, '_> {
         if view.findings.is_empty()
             && !has_others
             && !has_earlier
+            && view.withdrawn.is_empty()
             && self.new_rows(&RowPlace::Findings).is_empty()
         {
             return;
@@ -114,6 +115,14 @@ impl<'a> Rows<'a, '_> {
                     }
                     self.draw_finding(ui, row);
                 }
+            }
+            if !view.withdrawn.is_empty() {
+                grid::group_row(ui, tr!("board-withdrawn"));
+            }
+            for it in &view.withdrawn {
+                grid::wide_row(ui, ("withdrawn", &it.id), |ui| {
+                    grid::padded(ui, |ui| text::muted(ui, &it.describe()));
+                });
             }
             draw_total(ui, &view.total());
             if has_earlier {
@@ -171,7 +180,7 @@ impl<'a> Rows<'a, '_> {
             (Column::Title, _) => {
                 ui.horizontal_top(|ui| {
                     self.draw_finding_tick(ui, row, only);
-                    self.draw_severity(ui, &row.finding);
+                    self.draw_severity(ui, row);
                     ui.vertical(|ui| self.draw_titles(ui, row, only));
                 });
             }
@@ -179,6 +188,9 @@ impl<'a> Rows<'a, '_> {
                 grid::padded(ui, |ui| {
                     cell::pill(ui, tr!("plan-reported-done"), theme::colors(ui).good, None)
                 });
+            }
+            (Column::Due, _) if row.finding.has_acceptance_ended(self.view.day) => {
+                grid::warning(ui, &labels::capitalize(tr!("board-acceptance-ended")));
             }
             (Column::Menu, _) => self.draw_fold_button(ui, &id, &row.finding.title),
             (_, Some(action)) => self.draw_action_cell(ui, action, column),
@@ -228,12 +240,27 @@ impl<'a> Rows<'a, '_> {
         });
         if let Some(action) = only {
             self.draw_title(ui, action, &action.describe_fix(), colors.muted);
+            self.draw_comment(ui, action);
         } else if finding.accepted_on.is_some() {
             grid::padded(ui, |ui| text::muted(ui, &finding.describe_acceptance(self.view.day)));
         }
     }
 
-    fn draw_severity(&mut self, ui: &mut Ui, finding: &BriefFinding) {
+    /// Draws the latest comment on `action`, on one line. The unfolded row has all of it.
+    fn draw_comment(&self, ui: &mut Ui, action: &PlanAction) {
+        let Some(comment) = &action.comment else { return };
+        grid::padded(ui, |ui| {
+            ui.horizontal(|ui| {
+                text::icon_in(ui, icon::MESSAGE_SQUARE, 14.0, theme::colors(ui).muted);
+                ui.add(
+                    Label::new(RichText::new(comment.describe(self.view.day)).small()).truncate(),
+                );
+            })
+        });
+    }
+
+    fn draw_severity(&mut self, ui: &mut Ui, row: &PlanFinding) {
+        let finding = &row.finding;
         let colors = theme::colors(ui);
         let pair = match finding.severity {
             Severity::Critical if finding.state != FindingState::Fixed => colors.bad,
@@ -252,6 +279,7 @@ impl<'a> Rows<'a, '_> {
                 pair,
                 self.may_plan.then_some(&name),
             );
+            text::optional(ui, text::small, &row.describe_lowering().unwrap_or_default());
             draw_menu(ui, button, &name, |ui| {
                 for severity in
                     [Severity::Critical, Severity::High, Severity::Medium, Severity::Low]
@@ -294,7 +322,7 @@ impl<'a> Rows<'a, '_> {
     fn draw_finding_tick(&mut self, ui: &mut Ui, row: &PlanFinding, only: Option<&PlanAction>) {
         let finding = &row.finding;
         if finding.state == FindingState::Accepted {
-            ui.add_sized([theme::ROW, 24.0], egui::Label::new("–"));
+            ui.add_sized([theme::ROW, 24.0], Label::new("–"));
             return;
         }
         if let Some(action) = only
@@ -328,12 +356,15 @@ impl<'a> Rows<'a, '_> {
                     self.draw_action_tick(ui, finding, action);
                     let shown =
                         if finding.is_some() { &action.describe_fix() } else { &action.title };
-                    self.draw_title(
-                        ui,
-                        action,
-                        shown,
-                        if action.is_open() { colors.ink } else { colors.muted },
-                    );
+                    ui.vertical(|ui| {
+                        self.draw_title(
+                            ui,
+                            action,
+                            shown,
+                            if action.is_open() { colors.ink } else { colors.muted },
+                        );
+                        self.draw_comment(ui, action);
+                    });
                 });
             }
             Column::Menu if self.action(action.id).is_some() => {

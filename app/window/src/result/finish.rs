@@ -1,6 +1,8 @@
-//! The dialog that signs and finishes a review.
+//! The dialog that signs and finishes a review. It shows the board summary that will be signed.
 
-use egui::{CornerRadius, Frame, Margin, RichText, TextStyle, Ui};
+use std::sync::Arc;
+
+use egui::{CornerRadius, Frame, Margin, RichText, Ui};
 use muster_base::{
     ids::{Name, ReviewId},
     time::Date,
@@ -9,25 +11,37 @@ use muster_core::{
     caution::describe_caution,
     navigation::{self, screen::Screen},
     plan::PlanView,
+    result::page::{DECISION_ROOM, SUMMARY_ROOM},
+    setup::updates::describe_older_devices,
     text::{advice::Advice, i18n::tr},
 };
 use muster_intake::response::waiting;
 use muster_model::{
     content::finding::FindingState,
     intent::{Caution, Changeset},
-    plan::SetFindingState,
+    plan::{RequestDecision, SetFindingState, WriteSummary},
     review::FinishReview,
     rights::Permission,
-    snapshot::{Review, Workspace},
+    snapshot::{
+        Review, Workspace,
+        visible::{Reading, Visible},
+    },
 };
 use muster_report::profile;
 use muster_scoring::answer::judgement::JudgementKey;
-use muster_sync::node::command::Committed;
+use muster_sync::node::{command::Committed, state::SyncedWorkspace};
+use muster_system::local_time;
 
-use super::{PageState, ShownReview};
+use super::{
+    PageState, ShownReview,
+    share::{
+        data::{ReportForm, ReportInput},
+        preview::PagePreview,
+    },
+};
 use crate::{
     command::Effect,
-    page::{PageContext, names},
+    page::{PageContext, memo::PageMemo, names},
     route::Route,
     task::Task,
     theme,
@@ -38,11 +52,18 @@ use crate::{
     },
 };
 
+/// The summary and the requested decision, once the user has changed them.
+type TypedTexts = [Option<String>; 2];
+
 /// State of the dialog.
 #[derive(Debug)]
 pub(super) struct FinishDialog {
     review: ReviewId,
     recovered: Vec<RecoveredFinding>,
+    texts: TypedTexts,
+    /// The workspace with those texts and the ticks.
+    input: PageMemo<(TypedTexts, Vec<bool>), Option<ReportInput>>,
+    preview: PagePreview,
     task: Task<Committed>,
 }
 
@@ -63,17 +84,64 @@ impl FinishDialog {
             title: it.finding.title.clone(),
             is_ticked: it.listed.is_unworded(),
         });
-        Self { review: review.id, recovered: recovered.collect(), task: Task::Idle }
+        Self {
+            review: review.id,
+            recovered: recovered.collect(),
+            texts: [None, None],
+            input: PageMemo::default(),
+            preview: PagePreview::default(),
+            task: Task::Idle,
+        }
+    }
+
+    /// Prepares what the user has typed and ticked.
+    fn prepare_changes(&self, cx: &PageContext<'_, PageState>) -> Result<Changeset, String> {
+        let review = self.review;
+        let ticked = self.recovered.iter().filter(|it| it.is_ticked);
+        let fixes: Vec<_> = ticked
+            .map(|it| SetFindingState::new(review, it.id.clone(), FindingState::Fixed))
+            .collect();
+        let [summary, decision] = self.texts.clone();
+        let summary = Vec::from_iter(summary.map(|text| WriteSummary { review, text }));
+        let decision = Vec::from_iter(decision.map(|text| RequestDecision { review, text }));
+        Ok(cx.prepare(&fixes)?.then(cx.prepare(&summary)?).then(cx.prepare(&decision)?))
     }
 
     fn prepare(&self, cx: &PageContext<'_, PageState>) -> Result<Changeset, String> {
         let finish = FinishReview { review: self.review, note: String::new() };
-        let ticked = self.recovered.iter().filter(|it| it.is_ticked);
-        let fixes: Vec<_> = ticked
-            .map(|it| SetFindingState::new(finish.review, it.id.clone(), FindingState::Fixed))
-            .collect();
-        Ok(cx.prepare(&fixes)?.then(cx.prepare(&finish)?))
+        Ok(self.prepare_changes(cx)?.then(cx.prepare(&finish)?))
     }
+
+    /// Returns the input of the page that will be signed; `None` while answers are hidden.
+    fn report_input(
+        &mut self,
+        cx: &PageContext<'_, PageState>,
+        shown: ShownReview<'_>,
+    ) -> Option<ReportInput> {
+        let synced = cx.synced_workspace().filter(|_| has_page(shown))?;
+        let changes = self.prepare_changes(cx).unwrap_or_default();
+        let key = (self.texts.clone(), self.recovered.iter().map(|it| it.is_ticked).collect());
+        let compute = || {
+            let workspace =
+                Visible::for_user(Arc::new(shown.workspace.with_follow_ups(changes.edits())));
+            let workspace = Arc::new(SyncedWorkspace { workspace, sync: synced.sync.clone() });
+            Some(ReportInput { workspace, ..ReportInput::new(cx, shown.review)? })
+        };
+        Option::clone(&self.input.get_or_compute(synced, key, compute))
+    }
+
+    /// Stores the typed texts, because the dialog gives way to another page.
+    fn keep_texts(&mut self, cx: &mut PageContext<'_, PageState>) {
+        self.recovered.clear();
+        if let Some(changes) = self.prepare_changes(cx).ok().filter(|it| !it.is_empty()) {
+            cx.commit_confirmed(changes);
+        }
+    }
+}
+
+/// Returns whether the board summary can be shown. It has no result while answers are hidden.
+fn has_page(shown: ShownReview<'_>) -> bool {
+    shown.workspace.reading(shown.review) == Ok(Reading::Shared)
 }
 
 /// A button of the dialog.
@@ -107,9 +175,12 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownR
         return;
     }
     state.task.poll();
-    match dialog::show(ui, tr!("results-finish-dialog"), 520.0, |ui| {
-        draw_content(ui, cx, shown, &mut state)
-    }) {
+    match dialog::show(
+        ui,
+        tr!("results-finish-dialog"),
+        if has_page(shown) { 960.0 } else { 520.0 },
+        |ui| draw_content(ui, cx, shown, &mut state),
+    ) {
         DialogResult::Open => {}
         DialogResult::With(Choice::Finish) => {
             let renames = names::confirm(cx);
@@ -121,13 +192,17 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownR
             };
         }
         DialogResult::With(Choice::TakeALook) => {
+            let changeset = state.prepare(cx).unwrap_or_default();
+            state.keep_texts(cx);
             let replies = waiting::about_questions(shown.workspace, shown.review);
             if !replies.is_empty() {
                 return cx.route(Route::PreviewReplies(replies, Vec::new()));
             }
-            return show_cause(cx, state.prepare(cx).unwrap_or_default().cautions().first());
+            return show_cause(cx, changeset.cautions().first());
         }
-        DialogResult::With(Choice::Cancel) | DialogResult::Dismissed => return,
+        DialogResult::With(Choice::Cancel) | DialogResult::Dismissed => {
+            return state.keep_texts(cx);
+        }
     }
     cx.page_state.page.finish = Some(state);
 }
@@ -140,36 +215,47 @@ fn draw_content(
 ) -> Option<Choice> {
     let changeset = state.prepare(cx);
     dialog::head(ui, tr!("results-finish-dialog"), tr!("results-finish-means"));
-    let (missing_name, takes_a_look) = dialog::scrolled(ui, |ui| {
-        if let Some(page) = super::visible_page(cx, shown).as_ref() {
-            // Ticking changes the number of open findings.
-            let headline = if state.recovered.is_empty() {
-                page.view.title()
-            } else {
-                format!("{}.", page.view.headline)
-            };
-            draw_headline(ui, &headline);
-        }
-        let missing_name = names::draw_fields(ui, cx);
-        ui.scope(|ui| draw_author(ui, cx, shown));
-        draw_recovered(ui, &mut state.recovered);
-        feedback::failure(ui, state.task.error());
-        let replies = waiting::about_questions(shown.workspace, shown.review);
-        let unclear: usize = replies.iter().map(|it| it.answers.len()).sum();
-        let warning = match &changeset {
-            Err(reason) => Some(reason.clone()),
-            Ok(_) if state.task.value().is_some() => {
-                Some(tr!("results-finish-result-moved").to_owned())
+    // Closing the dialog saves the texts.
+    if names::are_saved(shown.workspace) && state.prepare_changes(cx).is_ok() {
+        dialog::mark_saved_text(ui);
+    }
+    let input = state.report_input(cx, shown);
+    let (missing_name, takes_a_look) =
+        state.preview.beside(ui, input.as_ref(), &ReportForm::default(), |ui| {
+            if let Some(page) =
+                super::visible_page(cx, shown).as_ref().as_ref().filter(|_| input.is_none())
+            {
+                text::heading(ui, &format!("{}.", page.view.headline));
             }
-            Ok(_) if unclear > 0 => Some(tr!("results-finish-unclear", n = unclear)),
-            Ok(changeset) => changeset
-                .cautions()
-                .first()
-                .map(|it| describe_caution(shown.workspace, it).headline)
-                .or_else(|| has_rival_edits(cx).then(|| tr!("plan-conflict").to_owned())),
-        };
-        (missing_name, warning.is_some_and(|it| draw_warning(ui, &it)))
-    });
+            let missing_name = names::draw_fields(ui, cx);
+            ui.scope(|ui| draw_author(ui, cx, shown));
+            if input.is_some() {
+                draw_texts(ui, shown, local_time::local_day(cx.now), &mut state.texts);
+            }
+            draw_recovered(ui, &mut state.recovered);
+            feedback::failure(ui, state.task.error());
+            let older = cx.synced_workspace().and_then(|it| describe_older_devices(it));
+            text::optional(
+                ui,
+                text::small,
+                &older.map_or_default(|it| format!("{}. {}", it.headline, it.remedy)),
+            );
+            let replies = waiting::about_questions(shown.workspace, shown.review);
+            let unclear: usize = replies.iter().map(|it| it.answers.len()).sum();
+            let warning = match &changeset {
+                Err(reason) => Some(reason.clone()),
+                Ok(_) if state.task.value().is_some() => {
+                    Some(tr!("results-finish-result-moved").to_owned())
+                }
+                Ok(_) if unclear > 0 => Some(tr!("results-finish-unclear", n = unclear)),
+                Ok(changeset) => changeset
+                    .cautions()
+                    .first()
+                    .map(|it| describe_caution(shown.workspace, it).headline)
+                    .or_else(|| has_rival_edits(cx).then(|| tr!("plan-conflict").to_owned())),
+            };
+            (missing_name, warning.is_some_and(|it| draw_warning(ui, &it)))
+        });
     let is_busy = state.task.is_running() || cx.page_state.page.author.saving.poll().is_running();
     let why_not = changeset
         .as_ref()
@@ -198,20 +284,32 @@ fn draw_recovered(ui: &mut Ui, findings: &mut [RecoveredFinding]) {
     }
 }
 
-fn draw_headline(ui: &mut Ui, headline: &str) {
-    let frame = Frame::new()
-        .fill(theme::banner::GROUND)
-        .corner_radius(CornerRadius::same(theme::CORNER_CARD));
-    frame.inner_margin(Margin::same(20)).show(ui, |ui| {
-        ui.set_width(ui.available_width());
-        ui.label(
-            RichText::new(headline)
-                .text_style(TextStyle::Heading)
-                .size(20.0)
-                .color(theme::banner::REACHED.ink),
-        );
-    });
-    ui.add_space(theme::S);
+/// Draws the fields for the summary and the requested decision.
+fn draw_texts(ui: &mut Ui, shown: ShownReview<'_>, today: Date, typed: &mut TypedTexts) {
+    let summary = shown.workspace.written_summary(shown.review).map(|it| it.text);
+    let request =
+        shown.plan().and_then(|it| it.request(shown.review.id)).filter(|it| it.is_current(today));
+    let fields = [
+        (
+            tr!("report-section-summary"),
+            tr!("results-findings-summary-hint"),
+            summary,
+            SUMMARY_ROOM,
+        ),
+        (tr!("brief-request"), "", request.map(|it| it.text.clone()), DECISION_ROOM),
+    ];
+    for ((label, hint, stored, room), typed) in fields.into_iter().zip(typed) {
+        let mut text = typed.clone().or(stored).unwrap_or_default();
+        let is_changed = field::area(ui, label, hint, 3, &mut text).changed();
+        ui.scope(|ui| {
+            if !room.holds(&text) {
+                text::small(ui, &tr!("board-too-long", n = room.words));
+            }
+        });
+        if is_changed {
+            *typed = Some(text);
+        }
+    }
 }
 
 /// Draws the amber line. Returns whether its link was pressed.

@@ -8,12 +8,13 @@ pub mod data;
 mod options;
 mod package;
 mod plan_file;
-mod preview;
+pub(super) mod preview;
+mod versions;
 
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Align, Layout, ScrollArea, Ui, UiBuilder, Vec2};
-use muster_base::ids::ReviewId;
+use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
     result::{page::DECISION_ROOM, site_comparison},
     text::{advice::Advice, i18n::tr},
@@ -32,7 +33,7 @@ use super::PageState;
 use crate::{
     command::Effects,
     files,
-    page::{PageContext, names},
+    page::{PageContext, memo::PageMemo, names},
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -44,6 +45,7 @@ use crate::{
     },
 };
 use data::{ReportForm, ReportInput};
+use versions::Versions;
 
 /// Width of the column with the buttons.
 const BUTTONS_WIDTH: f32 = 250.0;
@@ -71,6 +73,7 @@ pub struct ShareState {
     /// The reason why nothing can be saved until a name is typed.
     missing_name: Option<&'static str>,
     options: ReportForm,
+    versions: PageMemo<(ReviewId, Date), Versions>,
     preview: preview::PagePreview,
     package: package::PackageList,
     plan_file: plan_file::PlanExportState,
@@ -126,19 +129,11 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     }
 }
 
-/// Returns the input of a report: the review whose findings the plan follows.
+/// Returns the input of a report: the chosen review, or the one whose findings the plan follows.
 fn report_input(cx: &PageContext<'_, PageState>) -> Option<ReportInput> {
-    let (synced, shown) = cx.synced_workspace().zip(cx.review())?;
-    let workspace = &synced.workspace;
-    let review =
-        workspace.rated_review(shown).and_then(|it| workspace.reviews.get(&it.id)).unwrap_or(shown);
-    Some(ReportInput {
-        workspace: Arc::clone(synced),
-        review: Arc::clone(review),
-        framework: Arc::clone(workspace.framework_of(review)?),
-        data_dir: cx.state.data_dir.clone(),
-        today: local_time::local_day(cx.now),
-    })
+    let (workspace, shown) = cx.workspace().zip(cx.review())?;
+    let id = cx.page_state.share.options.review.or_else(|| Some(workspace.rated_review(shown)?.id));
+    ReportInput::new(cx, id.and_then(|it| workspace.reviews.get(&it)).unwrap_or(shown))
 }
 
 /// Returns `Some` if the user closes the dialog.
@@ -212,9 +207,10 @@ fn draw_view_column(
 }
 
 fn draw_view(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInput) {
+    let versions = Versions::find(cx, input);
     let state = &mut cx.page_state.share;
+    ui.scope(|ui| versions.draw_choice(ui, &mut state.options, input));
     if state.view == Some(ShareView::Options) {
-        options::draw_version_choice(ui, &mut state.options, input);
         options::ui(ui, state, input.data_dir.as_deref());
         layout::section(ui, tr!("plan-hand-out"), |ui| plan_file::ui(ui, cx));
     } else if state.options.kind == ReportKind::Package {
@@ -224,7 +220,7 @@ fn draw_view(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInp
     }
 }
 
-/// Draws the missing names, the kinds of files, and the decision.
+/// Draws the missing names, the kinds of files, the decision, and the earlier reports.
 fn draw_choices(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInput) {
     // Closing the dialog saves the decision.
     if cx.workspace().is_some_and(names::are_saved) {
@@ -264,10 +260,15 @@ fn draw_choices(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &Report
         options.compares_sites ^=
             field::tick(ui, tr!("sites-in-report"), options.compares_sites).is_some();
     }
-    if cx.why_not(Permission::ChangePlan).is_none() {
-        ui.add_space(theme::S);
-        draw_decision(ui, cx, input);
-    }
+    let is_fixed =
+        options.version.is_some() || input.workspace.workspace.is_overtaken(&input.review);
+    ui.scope(|ui| {
+        if !is_fixed && cx.why_not(Permission::ChangePlan).is_none() {
+            ui.add_space(theme::S);
+            draw_decision(ui, cx, input);
+        }
+    });
+    Versions::find(cx, input).draw_earlier(ui, &mut cx.page_state.share.options, input);
 }
 
 /// Draws the field for the decision, which is saved when the user leaves it.
@@ -377,7 +378,7 @@ impl ShareState {
     /// Opens the dialog, with the preview.
     pub fn open(&mut self) {
         self.view = Some(ShareView::Preview);
-        self.options.version = None;
+        (self.options.review, self.options.version) = (None, None);
         self.plan_file = plan_file::PlanExportState::default();
         self.options.set_kind(ReportKind::Page);
     }

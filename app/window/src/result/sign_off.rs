@@ -9,10 +9,16 @@ use muster_model::{
     intent::Changeset,
     review::{AskToSign, SignOff},
     rights::Permission,
-    snapshot::signing::SignOffProgress,
+    snapshot::{reports::ReportVersion, signing::SignOffProgress},
 };
 
-use super::{PageState, ShownReview};
+use super::{
+    PageState, ShownReview,
+    share::{
+        data::{ReportForm, ReportInput},
+        preview::PagePreview,
+    },
+};
 use crate::{
     command::Effect,
     page::{PageContext, cautions, next_step},
@@ -28,6 +34,7 @@ pub struct SignOffState {
     signing: Option<SignOff>,
     /// Whether the members who can be asked to sign are listed.
     is_choosing: bool,
+    preview: PagePreview,
 }
 
 /// Draws the button that opens the dialog for signing.
@@ -183,25 +190,32 @@ pub(super) fn draw_dialog(
     let Some(mut signing) = signing.filter(|it| it.review == shown.review.id) else { return };
     let changeset = cx.prepare(&signing);
     let panel = SignOffPanel::new(shown.workspace, shown.review);
-    let result = dialog::show(ui, tr!("results-dialog"), 540.0, |ui| {
-        let sentence = tr!("results-dialog-about");
-        dialog::head(ui, tr!("results-dialog-head"), sentence);
-        text::strong(ui, &panel.subject);
-        text::code(ui, &panel.fingerprint).on_hover_text(tr!("results-dialog-same"));
-        ui.add_space(theme::XS);
-        // The scrolled part keeps the id of the field below, and so its focus, when the cautions
-        // change.
-        dialog::scrolled(ui, |ui| match changeset.as_ref().map(Changeset::cautions) {
-            Ok(all) => cautions::draw_lines(ui, shown.workspace, all),
-            Err(reason) => drop(text::muted(ui, reason)),
+    let version = ReportVersion::Signed(shown.review.version());
+    let input = shown
+        .workspace
+        .past_report(shown.review.id, version)
+        .and_then(|_| ReportInput::new(cx, shown.review));
+    let form = ReportForm { version: Some(version), ..ReportForm::default() };
+    let width = if input.is_some() { 960.0 } else { 540.0 };
+    let result = dialog::show(ui, tr!("results-dialog"), width, |ui| {
+        dialog::head(ui, tr!("results-dialog-head"), tr!("results-dialog-about"));
+        cx.page_state.page.sign_off.preview.beside(ui, input.as_ref(), &form, |ui| {
+            text::strong(ui, &panel.subject);
+            text::code(ui, &panel.fingerprint).on_hover_text(tr!("results-dialog-same"));
+            ui.add_space(theme::XS);
+            // The scope keeps the id of the field below, and so its focus, when the cautions change.
+            ui.scope(|ui| match changeset.as_ref().map(Changeset::cautions) {
+                Ok(all) => cautions::draw_lines(ui, shown.workspace, all),
+                Err(reason) => drop(text::muted(ui, reason)),
+            });
+            ui.add_space(theme::XS);
+            field::field(
+                ui,
+                tr!("results-dialog-note"),
+                tr!("results-dialog-note-hint"),
+                &mut signing.note,
+            );
         });
-        ui.add_space(theme::XS);
-        field::field(
-            ui,
-            tr!("results-dialog-note"),
-            tr!("results-dialog-note-hint"),
-            &mut signing.note,
-        );
         let sign = Button::primary(tr!("results-dialog-yes")).icon(icon::PENCIL);
         dialog::confirm(ui, sign.why_not(changeset.as_ref().err().map(String::as_str)))
     });

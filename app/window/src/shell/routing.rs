@@ -33,7 +33,7 @@ pub fn finish_tasks(cx: &mut ShellContext<'_>) {
     safety::finish_tasks(&mut cx.for_setup());
     replies::finish_tasks(&mut cx.for_intake());
     result::editor::finish_tasks(&mut cx.for_result());
-    discuss::checks::finish_tasks(&mut cx.for_discuss());
+    discuss::check_form::finish_tasks(&mut cx.for_discuss());
     join::finish_tasks(&mut cx.for_setup());
     folders::finish_tasks(&mut cx.for_setup());
     settings::support::finish_tasks(&mut cx.for_setup());
@@ -73,7 +73,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     if !matches!(screen, Screen::Plan | Screen::Result) {
         plan::save_open_cells(&mut cx.for_plan());
     }
-    discuss::checks::draw_dialog(ui, &mut cx.for_discuss());
+    discuss::check_form::draw_dialog(ui, &mut cx.for_discuss());
     result::share::ui(ui, &mut cx.for_result());
     bundles::ui(ui, &mut cx.for_setup());
     join_file::ui(ui, &mut cx.for_setup());
@@ -150,6 +150,10 @@ fn sync_activity(cx: &ShellContext<'_>) -> SyncActivity {
     }
 }
 
+fn write_email(ctx: &egui::Context, cx: &mut ShellContext<'_>, medium: RequestMedium) {
+    ask::begin(ctx, &mut cx.for_collect(), medium, Vec::new());
+}
+
 /// Passes `route` to the page that it leads to.
 pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
     match route {
@@ -165,7 +169,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::Share => cx.page_state.result.share.open(),
         Route::Checks => discuss::show_tab(&mut cx.for_discuss(), DiscussTab::Checks),
         Route::AllQuestions => discuss::show_tab(&mut cx.for_discuss(), DiscussTab::AllQuestions),
-        Route::RecordCheck(question) => discuss::checks::begin(&mut cx.for_discuss(), &question),
+        Route::RecordCheck(it) => discuss::check_form::begin(&mut cx.for_discuss(), &it),
         Route::NewFinding => plan::add_finding(&mut cx.for_plan()),
         Route::AddPeople => collect::add::open(&mut cx.for_collect()),
         Route::EndCollecting => collect::action::end_collecting(&mut cx.for_collect()),
@@ -195,13 +199,10 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
             dropped_files::receive(ctx, cx, paths, dropped_files::Origin::Replies);
         }
         Route::ReadTable(path) => dropped_files::read_answers(ctx, cx, path),
-        Route::Thank => ask::begin(ctx, &mut cx.for_collect(), RequestMedium::Thanks, Vec::new()),
-        Route::EmailAnswers => {
-            ask::begin(ctx, &mut cx.for_collect(), RequestMedium::Answers, Vec::new());
-        }
-        Route::EmailNewRelay => {
-            ask::begin(ctx, &mut cx.for_collect(), RequestMedium::NewRelay, Vec::new());
-        }
+        Route::Thank => write_email(ctx, cx, RequestMedium::Thanks),
+        Route::EmailAnswers => write_email(ctx, cx, RequestMedium::Answers),
+        Route::EmailNewRelay => write_email(ctx, cx, RequestMedium::NewRelay),
+        Route::EmailUpdate => write_email(ctx, cx, RequestMedium::Update),
         Route::NoteStates(review, changes) => {
             collect::action::record_contacts(&mut cx.for_collect(), review, changes);
         }

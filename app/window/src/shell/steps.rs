@@ -13,7 +13,7 @@ use crate::{
         member_actions::data::MemberAction,
     },
     command::Effect,
-    result,
+    plan, result,
     route::Route,
 };
 
@@ -40,6 +40,7 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
             cx.push_effect(Effect::ShowReview(merge.kept));
         }
         NextStep::ResolveConflicts => go(cx, Screen::Conflicts),
+        NextStep::ConfirmDone { finding, .. } => plan::confirm_done(&mut cx.for_plan(), &finding),
         NextStep::OpenFirstReview => go(cx, Screen::NewReview),
         NextStep::StartNextReview => cx.route(Route::NextReview),
         NextStep::AddPeople => on_collect(cx, CollectAction::AddPeople),

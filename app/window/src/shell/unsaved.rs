@@ -18,7 +18,7 @@ pub struct UnsavedText {
     /// Agreed answers on Discuss.
     agreements: Vec<(ReviewId, NodeId, discuss::data::AgreementForm)>,
     /// Checks on Discuss.
-    checks: Vec<(ReviewId, discuss::checks::CheckForm)>,
+    checks: Vec<(ReviewId, discuss::check_form::CheckForm)>,
     /// Comments on questions on Discuss.
     comments: Vec<(ReviewId, NodeId, String)>,
     /// The summary on Result.

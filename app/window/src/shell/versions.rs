@@ -4,21 +4,27 @@ use egui::{Frame, Panel, Ui};
 use muster_core::{
     navigation::{content, screen::Screen},
     setup::updates,
-    text::{refusal, versions},
+    text::{i18n::tr, refusal, versions},
 };
 use muster_model::rights::{Permission, refusal::Refusal};
 
 use super::page_states::ShellContext;
 use crate::{
+    route::Route,
     theme,
     widgets::{feedback, layout, text},
 };
 
 /// Names the person who has to update Muster. No other banner takes its place.
-pub(super) fn draw_needed_update(ui: &mut Ui, cx: &ShellContext<'_>) {
+pub(super) fn draw_needed_update(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     if let Some(sentences) = describe_needed_update(cx) {
         let panel = Panel::top("update").frame(Frame::new()).show_separator_line(false);
-        panel.resizable(false).show(ui, |ui| feedback::notice(ui, &sentences, None));
+        let can_ask = cx.why_not(Permission::ImportReplies).is_none()
+            && cx.synced_workspace().is_some_and(|it| !updates::members_to_update(it).is_empty());
+        let button = can_ask.then_some(tr!("versions-email"));
+        if panel.resizable(false).show(ui, |ui| feedback::notice(ui, &sentences, button)).inner {
+            cx.route(Route::EmailUpdate);
+        }
     }
 }
 

@@ -182,6 +182,9 @@ pub const LOCK: Icon = Icon('\u{e10b}');
 /// `mail`.
 pub const MAIL: Icon = Icon('\u{e10f}');
 
+/// `message-square`.
+pub const MESSAGE_SQUARE: Icon = Icon('\u{e117}');
+
 /// `message-square-plus`.
 pub const MESSAGE_SQUARE_PLUS: Icon = Icon('\u{e40c}');
 

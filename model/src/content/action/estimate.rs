@@ -1,6 +1,6 @@
 //! The first date and cost of an action, against which delays and overruns show.
 
-use muster_base::{money::Money, time::Date};
+use muster_base::{ids::ActionId, money::Money, time::Date};
 use serde::{Deserialize, Serialize};
 
 use super::{Action, ActionEntry, ActionPlan, FollowUpEntry, FollowUpKey, FollowUpValue};
@@ -13,6 +13,26 @@ const CORRECTION_DAYS: i64 = 7;
 pub struct Estimate {
     pub due: Option<Date>,
     pub cost: Option<Money>,
+}
+
+impl Estimate {
+    /// Returns the follow-ups that fix the due dates of the new actions among imported `entries` as
+    /// their first ones. They were promised before the import, so no later date corrects them.
+    pub fn of_imported<'a>(
+        plan: Option<&ActionPlan>,
+        entries: impl IntoIterator<Item = &'a (ActionId, ActionEntry)>,
+    ) -> Vec<FollowUpEntry> {
+        let mut follow_ups = Vec::new();
+        for (id, entry) in entries {
+            if let ActionEntry::Due(due @ Some(_)) = entry
+                && plan.is_none_or(|it| !it.actions.contains_key(id))
+            {
+                let first = FollowUpValue::Estimate(Self { due: *due, cost: None });
+                follow_ups.push((FollowUpKey::Estimate(*id), Some(first)));
+            }
+        }
+        follow_ups
+    }
 }
 
 impl ActionPlan {

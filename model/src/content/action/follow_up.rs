@@ -1,19 +1,24 @@
-//! Follow-ups, which can be written on any day: findings, checks between reviews, the summary,
-//! paragraphs on dimensions, the decision asked for, and completed routines.
+//! Follow-ups, which can be written on any day: findings, checks, the summary, paragraphs on
+//! dimensions, the decision asked for, completed routines, and the updates that were saved.
 //!
-//! **Invariant:** they are no input of the review that they name, so they change neither its result
-//! nor its signature.
+//! **Invariant:** only checks are an input of a review, and a finished review counts those that its
+//! `Finish` pins. So no follow-up changes a signed result.
+
+use std::collections::BTreeMap;
 
 use muster_base::{
     exact::Exact,
-    ids::{ActionId, Name, NodeId, ReviewId},
-    time::Date,
+    ids::{ActionId, AssessmentId, CheckId, EditId, Name, NodeId, ReviewId},
+    time::{Date, Timestamp},
 };
 use muster_scoring::answer::judgement::{Check, FindingStatus};
 use serde::{Deserialize, Serialize};
 
 use super::{ActionPlan, Estimate};
-use crate::content::finding::{FindingEntry, FindingField};
+use crate::content::{
+    check::CheckRecord,
+    finding::{FindingEntry, FindingField},
+};
 
 /// Maximum length of the decision asked for, in characters.
 pub const MAX_REQUEST: usize = 400;
@@ -25,10 +30,10 @@ pub const MAX_PARAGRAPH: usize = 2_000;
 #[serde(rename_all = "kebab-case")]
 pub enum FollowUpKey {
     Finding(Name, FindingField),
-    /// The check of a question after a review.
+    CheckRecord(CheckId),
+    /// The check of a question after a review, in format 4.
     Check(ReviewId, NodeId),
-    /// The check that a retest has overwritten, with a [`FollowUpValue::Check`]. It returns if the
-    /// retest is withdrawn.
+    /// The check that a retest has overwritten in format 4, with a [`FollowUpValue::Check`].
     ReplacedCheck {
         review: ReviewId,
         question: NodeId,
@@ -47,6 +52,8 @@ pub enum FollowUpKey {
     Interval,
     /// A facilitator's words on one dimension of a review.
     Paragraph(ReviewId, NodeId),
+    /// An update of a signed review, by the time at which it was saved.
+    Update(ReviewId, Timestamp),
 }
 
 /// Content of a follow-up.
@@ -54,6 +61,7 @@ pub enum FollowUpKey {
 #[serde(rename_all = "kebab-case")]
 pub enum FollowUpValue {
     Finding(FindingEntry),
+    CheckRecord(Box<CheckRecord>),
     /// `None` withdraws the check before it.
     Check(Option<Check>),
     Summary(WrittenSummary),
@@ -65,6 +73,7 @@ pub enum FollowUpValue {
     Estimate(Estimate),
     Interval(ReviewInterval),
     Paragraph(String),
+    Update(SavedUpdate),
 }
 
 impl FollowUpValue {
@@ -72,7 +81,6 @@ impl FollowUpValue {
     /// always do.
     pub(crate) fn agrees_with(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::Finding(FindingEntry::Record(_)), _) => true,
             (
                 Self::Finding(FindingEntry::State(one)),
                 Self::Finding(FindingEntry::State(other)),
@@ -80,9 +88,18 @@ impl FollowUpValue {
             (Self::Verdict(one), Self::Verdict(other)) => {
                 one.status == other.status && one.response == other.response
             }
-            (Self::Check(Some(one)), Self::Check(Some(other))) => {
-                *one == Check { by: one.by, ..other.clone() }
+            (Self::CheckRecord(one), Self::CheckRecord(other)) => {
+                (&one.retests, one.withdrawn.is_some())
+                    == (&other.retests, other.withdrawn.is_some())
+                    && one.check == Check { by: one.check.by, ..other.check.clone() }
             }
+            // The rivals of format 4 are separate checks.
+            (
+                Self::Check(_)
+                | Self::Update(_)
+                | Self::Finding(FindingEntry::Record(_) | FindingEntry::Unchecked(_)),
+                _,
+            ) => true,
             (Self::Summary(one), Self::Summary(other)) => one.text == other.text,
             (Self::Request(one), Self::Request(other)) => one.text == other.text,
             _ => self == other,
@@ -93,8 +110,20 @@ impl FollowUpValue {
     pub(crate) fn is_deletion(&self) -> bool {
         matches!(self, Self::Finding(FindingEntry::Record(it)) if it.deleted.is_some())
             || matches!(self, Self::Summary(it) if it.text.is_empty())
-            || *self == Self::Check(None)
+            || matches!(self, Self::CheckRecord(it) if it.withdrawn.is_some())
     }
+}
+
+/// All that is needed to print an update again.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SavedUpdate {
+    pub day: Date,
+    /// The version of the review whose ratings it has.
+    pub version: usize,
+    /// The latest review of the series on that day.
+    pub newest: ReviewId,
+    /// The heads of the review's dossier, and of a later edition's if that held the plan.
+    pub dossiers: BTreeMap<AssessmentId, Vec<EditId>>,
 }
 
 /// A facilitator's own words about a result.
@@ -154,6 +183,29 @@ impl ActionPlan {
             }
             _ => None,
         })
+    }
+
+    /// Returns the updates that were saved, by review and then the earliest first.
+    pub(crate) fn updates(&self) -> impl Iterator<Item = (ReviewId, Timestamp, &SavedUpdate)> {
+        self.follow_ups.iter().filter_map(|entry| match entry {
+            (FollowUpKey::Update(review, at), FollowUpValue::Update(it)) => {
+                Some((*review, *at, it))
+            }
+            _ => None,
+        })
+    }
+
+    /// Replaces the summaries, paragraphs and requests by those of `other`.
+    pub(crate) fn take_texts_of(&mut self, other: &Self) {
+        let is_text = |key: &FollowUpKey| {
+            matches!(
+                key,
+                FollowUpKey::Summary(_) | FollowUpKey::Request(_) | FollowUpKey::Paragraph(..)
+            )
+        };
+        self.follow_ups.retain(|key, _| !is_text(key));
+        let texts = other.follow_ups.iter().filter(|(key, _)| is_text(key));
+        self.follow_ups.extend(texts.map(|(key, value)| (key.clone(), value.clone())));
     }
 
     /// Returns the decision that `review` asks for.

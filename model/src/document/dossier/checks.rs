@@ -12,7 +12,7 @@ use super::{
 };
 use crate::content::{
     action::{FollowUpKey, FollowUpValue},
-    check::{CheckStage, StoredChecks},
+    check::{CheckPlace, CheckStage, StoredChecks, legacy::LegacyChecks},
 };
 
 /// Beginnings of the settings that tell of checks. Others aren't parsed.
@@ -21,6 +21,9 @@ const SETTINGS: [&str; 3] = [
     r#"{"judgement":{"carried":{"check":"#,
     r#"{"judgement":{"carried":"list""#,
 ];
+
+/// Beginnings of the follow-ups that tell of checks.
+const FOLLOW_UPS: [&str; 2] = [r#"{"follow-up":{"check"#, r#"{"follow-up":{"replaced-check":"#];
 
 impl Dossier<'_> {
     /// Returns the checks as of `heads`, or the current ones for `None`.
@@ -34,16 +37,14 @@ impl Dossier<'_> {
             let DossierKey::Setting(Some(review), key) = key else { continue };
             for setting in values.iter().filter_map(|it| read_setting(&key, &it.value)) {
                 if let Setting::Judgement { key, value: Some(value) } = setting {
-                    stored.add_setting(review, key, value);
+                    stored.legacy.add_setting(review, key, value);
                 }
             }
         }
-        for (key, values) in self.read_range(r#"{"follow-up":{"check":"#, heads, |_| true) {
-            let DossierKey::FollowUp(FollowUpKey::Check(review, question)) = key else { continue };
-            for written in values {
-                if let Some(FollowUpValue::Check(check)) = from_json(&written.value) {
-                    stored.add_check(review, CheckStage::After, question.clone(), check);
-                }
+        for (key, values) in FOLLOW_UPS.iter().flat_map(|it| self.read_range(it, heads, |_| true)) {
+            let DossierKey::FollowUp(key) = key else { continue };
+            for value in values.iter().filter_map(|it| from_json(&it.value)) {
+                stored.add_follow_up(key.clone(), value);
             }
         }
         stored
@@ -51,17 +52,39 @@ impl Dossier<'_> {
 }
 
 impl StoredChecks {
+    fn add_follow_up(&mut self, key: FollowUpKey, value: FollowUpValue) {
+        match (key, value) {
+            (FollowUpKey::CheckRecord(id), FollowUpValue::CheckRecord(record)) => {
+                self.records.entry(id).or_default().push(*record);
+            }
+            (FollowUpKey::Check(review, question), FollowUpValue::Check(check)) => {
+                self.legacy.add_check(CheckPlace::after(review), question, check);
+            }
+            (
+                FollowUpKey::ReplacedCheck { review, question, is_after_review },
+                FollowUpValue::Check(Some(check)),
+            ) => {
+                let stage = if is_after_review { CheckStage::After } else { CheckStage::During };
+                self.legacy.replaced.insert((CheckPlace { review, stage }, question), check);
+            }
+            _ => {}
+        }
+    }
+}
+
+impl LegacyChecks {
     fn add_setting(&mut self, review: ReviewId, key: JudgementKey, value: JudgementValue) {
         match (key, value) {
             (JudgementKey::Check(question), JudgementValue::Check(check)) => {
-                self.add_check(review, CheckStage::During, question, Some(check));
+                self.add_check(CheckPlace::during(review), question, Some(check));
             }
             (JudgementKey::Check(question), _) => {
-                self.add_check(review, CheckStage::During, question, None);
+                self.add_check(CheckPlace::during(review), question, None);
             }
             (JudgementKey::Carried(CarriedKey::Check(question)), JudgementValue::Carried(copy)) => {
                 if let CarriedContent::Check(check) = &copy.content {
-                    self.add_check(review, CheckStage::Before, question, Some(check.clone()));
+                    let place = CheckPlace { review, stage: CheckStage::Before };
+                    self.add_check(place, question, Some(check.clone()));
                 }
             }
             (JudgementKey::Carried(CarriedKey::List), _) => {
@@ -71,13 +94,7 @@ impl StoredChecks {
         }
     }
 
-    fn add_check(
-        &mut self,
-        review: ReviewId,
-        stage: CheckStage,
-        question: NodeId,
-        check: Option<Check>,
-    ) {
-        self.places.entry((review, stage)).or_default().entry(question).or_default().extend(check);
+    fn add_check(&mut self, place: CheckPlace, question: NodeId, check: Option<Check>) {
+        self.places.entry(place).or_default().entry(question).or_default().extend(check);
     }
 }

@@ -34,7 +34,7 @@ impl Dossier<'_> {
                 true
             }
             Some(DossierKey::Setting(_, about)) => is_fully_read(text, read_setting(&about, text)),
-            Some(DossierKey::FollowUp(FollowUpKey::Check(..))) => {
+            Some(DossierKey::FollowUp(FollowUpKey::CheckRecord(_) | FollowUpKey::Check(..))) => {
                 is_fully_read(text, from_json::<Option<FollowUpValue>>(text))
             }
             Some(DossierKey::Ratings(..)) => is_fully_read(text, from_json::<RatingsPart>(text)),

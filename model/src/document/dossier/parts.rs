@@ -46,9 +46,13 @@ impl DossierKey {
                 SettingKey::Judgement(JudgementKey::Check(_) | JudgementKey::Carried(_)),
             ) => DossierPart::Inherited,
             Self::Setting(Some(review), key) if !key.is_inherited() => DossierPart::Review(*review),
-            Self::Setting(..) | Self::Ratings(..) | Self::FollowUp(FollowUpKey::Check(..)) => {
-                DossierPart::Inherited
-            }
+            Self::Setting(..)
+            | Self::Ratings(..)
+            | Self::FollowUp(
+                FollowUpKey::CheckRecord(_)
+                | FollowUpKey::Check(..)
+                | FollowUpKey::ReplacedCheck { .. },
+            ) => DossierPart::Inherited,
             Self::Action(..) | Self::FollowUp(_) => DossierPart::Plan,
             Self::Requests(..) => DossierPart::Requests,
         }
@@ -63,10 +67,10 @@ impl DossierPart {
 }
 
 impl Dossier<'_> {
-    /// Returns the current entries of one `kind`, which is the stored name of a variant of
-    /// [`DossierKey`].
-    pub(super) fn entries(self, kind: &str) -> DossierEntries {
-        self.read_range(&format!(r#"{{"{kind}":"#), None, |_| true)
+    /// Returns the entries of one `kind` as of `heads`, or now. A kind is the stored name of a
+    /// variant of [`DossierKey`].
+    pub(super) fn entries(self, kind: &str, heads: Option<&[EditId]>) -> DossierEntries {
+        self.read_range(&format!(r#"{{"{kind}":"#), heads, |_| true)
     }
 
     /// Returns the entries of one `kind` in `review`, as of `heads` or now. Heads that haven't

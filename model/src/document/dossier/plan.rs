@@ -80,8 +80,17 @@ impl Dossier<'_> {
     /// Returns the plan, without unauthorised status reports. `member_id_of` returns the member to
     /// whom a device belongs.
     pub fn plan(self, member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>) -> ActionPlan {
-        let mut plan = ActionPlan { checks: self.checks(None), ..ActionPlan::default() };
-        for (key, values) in self.entries("follow-up") {
+        self.plan_at(None, member_id_of)
+    }
+
+    /// Returns the plan as of `heads`, or the current one for `None`.
+    pub(crate) fn plan_at(
+        self,
+        heads: Option<&[EditId]>,
+        member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
+    ) -> ActionPlan {
+        let mut plan = ActionPlan { checks: self.checks(heads), ..ActionPlan::default() };
+        for (key, values) in self.entries("follow-up", heads) {
             let DossierKey::FollowUp(key) = key else { continue };
             let distinct = distinct_follow_ups(&values, member_id_of);
             let Some(value) = distinct.first().and_then(|it| it.value.clone()) else { continue };
@@ -91,7 +100,7 @@ impl Dossier<'_> {
             plan.follow_ups.insert(key, value);
         }
         let mut fields: BTreeMap<ActionId, ActionFields> = BTreeMap::new();
-        for (key, mut values) in self.entries("action") {
+        for (key, mut values) in self.entries("action", heads) {
             let DossierKey::Action(action, field) = &key else { continue };
             if field == PRESENCE {
                 continue;
@@ -99,11 +108,11 @@ impl Dossier<'_> {
             let mut history = self.0.history_until(&key.to_text(), values.clone());
             let is_void = |it: &AuthoredValue<String>| {
                 if read_status_report(&it.value).is_some() {
-                    !self.was_assigned(*action, member_id_of(&it.device))
+                    !self.was_assigned(*action, member_id_of(&it.device), heads)
                 } else {
                     read_action_entry(field, &it.value) == Some(ActionEntry::Removed)
                         && values.contains(it)
-                        && self.is_present(*action)
+                        && self.is_present(*action, heads)
                 }
             };
             if history.iter().any(|it| is_void(&it.written)) {
@@ -122,19 +131,24 @@ impl Dossier<'_> {
     }
 
     /// Returns whether `action` has an edit that no deletion has seen.
-    fn is_present(self, action: ActionId) -> bool {
+    fn is_present(self, action: ActionId, heads: Option<&[EditId]>) -> bool {
         self.0
-            .values(&presence_key(action), None)
+            .values(&presence_key(action), heads)
             .iter()
             .any(|it| from_json(&it.value) == Some(true))
     }
 
     /// Returns whether `action` was ever assigned to `member`.
-    fn was_assigned(self, action: ActionId, member: Option<MemberId>) -> bool {
+    fn was_assigned(
+        self,
+        action: ActionId,
+        member: Option<MemberId>,
+        heads: Option<&[EditId]>,
+    ) -> bool {
         let field = ActionField::Owner.name();
         let assigned = member.map(|it| ActionEntry::Owner(Some(ActionAssignee::Member(it))));
         let assignees =
-            self.0.history(&DossierKey::Action(action, field.to_owned()).to_text(), None);
+            self.0.history(&DossierKey::Action(action, field.to_owned()).to_text(), heads);
         let mut assignees = assignees.iter().map(|it| read_action_entry(field, &it.written.value));
         assigned.is_some() && assignees.any(|it| it == assigned)
     }
@@ -143,7 +157,7 @@ impl Dossier<'_> {
     /// actions.
     pub fn actions(self) -> BTreeSet<ActionId> {
         let mut actions = BTreeSet::new();
-        for (key, _) in self.entries("action") {
+        for (key, _) in self.entries("action", None) {
             if let DossierKey::Action(action, _) = key {
                 actions.insert(action);
             }

@@ -1,6 +1,6 @@
 //! The findings that Muster proposes to open or to reopen.
 
-use std::cmp::Ordering;
+use std::{cmp::Ordering, sync::Arc};
 
 use muster_base::ids::{Name, NodeId, OptionId};
 use muster_scoring::{
@@ -13,7 +13,7 @@ use muster_scoring::{
 use super::{FindingList, ListedFinding, WORST_GAPS};
 use crate::{
     content::{
-        check::CheckOutcome,
+        check::{CheckOutcome, LoggedCheck},
         finding::{FindingState, Occasion, StateChange},
     },
     snapshot::{Review, Workspace},
@@ -84,9 +84,24 @@ impl ProposingReview<'_> {
         self.workspace.ordinal_of(occasion.review) < Some(self.review.ordinal)
     }
 
-    /// Returns whether `finding` was fixed or removed in view of `shortfall`.
-    fn has_seen(self, finding: &ListedFinding, closed: &Occasion, shortfall: &Shortfall) -> bool {
-        !self.follows(closed) && !finding.is_checked_again(closed, shortfall)
+    /// Returns the occasion of a proposal for `shortfall`.
+    fn occasion(self, list: &FindingList<'_>, shortfall: &Shortfall) -> Occasion {
+        let review = self.review;
+        // A review that is being corrected doesn't count the checks that were made since its
+        // signature.
+        let known = review.earlier.log.of_question(&shortfall.question);
+        let is_later_check = list.rated.is_some()
+            && shortfall
+                .check
+                .as_ref()
+                .is_some_and(|found| known.iter().all(|it| !found.is_of(&it.check)));
+        Occasion {
+            day: shortfall.check.as_ref().map_or(review.as_of, |it| it.date),
+            by: None,
+            review: review.id,
+            is_after_review: !review.can_be_amended() || is_later_check,
+            check: shortfall.check.clone(),
+        }
     }
 
     /// Returns whether a person has put `shortfall` aside in an earlier review, and its level
@@ -110,15 +125,22 @@ impl ListedFinding {
         self.deleted.as_ref().or(fix.map(|it| it.upheld.as_ref().unwrap_or(&it.occasion)))
     }
 
-    /// Returns whether `shortfall` comes from a check that was made after `closed`.
-    fn is_checked_again(&self, closed: &Occasion, shortfall: &Shortfall) -> bool {
-        let Some(check) = &shortfall.check else { return false };
-        // An occasion has the check of the first question only, and none if it is from format 3.
-        if self.questions.first() == Some(&shortfall.question) && closed.by.is_some() {
-            closed.check.as_ref() != Some(check)
-        } else {
-            check.date > closed.day
+    /// Returns whether `check` of `question` was made after `closed`.
+    fn is_checked_again(&self, closed: &Occasion, question: &NodeId, check: &CheckOutcome) -> bool {
+        // An occasion has a check of the first question only, and none if it is from format 3.
+        match (&closed.check, &self.check) {
+            (then, Some(now))
+                if self.questions.first() == Some(question) && closed.by.is_some() =>
+            {
+                then.as_ref().is_none_or(|it| !it.is_of(now))
+            }
+            _ => check.date > closed.day,
         }
+    }
+
+    /// Returns whether `shortfall` shows no rise since the finding was fixed.
+    fn has_not_risen(&self, framework: &Framework, shortfall: &Shortfall) -> bool {
+        self.compare_level(framework, shortfall).is_some_and(Ordering::is_le)
     }
 
     /// Compares the level of `shortfall` with the lowest one that the finding has had; `None` if it
@@ -132,7 +154,6 @@ impl ListedFinding {
 
 impl FindingList<'_> {
     pub(super) fn add_proposals(&mut self, workspace: &Workspace) {
-        self.find_shortfalls(workspace);
         let Some(framework) = workspace.framework_of(self.newest) else { return };
         let review = self.rated.unwrap_or(self.newest);
         let source = ProposingReview { workspace, framework, review };
@@ -140,53 +161,170 @@ impl FindingList<'_> {
         let counted = self.shortfalls.iter().filter(|it| !self.is_put_aside(source, it));
         let worst: Vec<NodeId> = counted.take(WORST_GAPS).map(|it| it.question.clone()).collect();
 
-        let mut shortfalls = self.shortfalls.clone();
+        // Each failed check is a cause of its own, and stands for the rating that it gives.
+        let log = Arc::clone(&self.checks);
+        let failed = log.all().filter(|it| it.stands() && self.has_failed(it));
+        let mut causes: Vec<(Shortfall, Option<&LoggedCheck>)> = failed
+            .filter_map(|it| Some((self.check_shortfalls.get(&it.id)?.clone(), Some(it))))
+            .collect();
+        for shortfall in &self.shortfalls {
+            let mut checks = log.standing(&shortfall.question);
+            if !shortfall.is_checked() || !checks.any(|it| self.has_failed(it)) {
+                causes.push((shortfall.clone(), None));
+            }
+        }
+        causes.sort_by(|(one, _), (other, _)| one.rank.cmp(&other.rank));
         if !review.can_be_amended() {
             // Between reviews, the check of a later day doesn't renumber the earlier proposals.
-            shortfalls.sort_by_key(|it| it.check.as_ref().map(|check| check.date));
+            causes.sort_by_key(|(it, _)| it.check.as_ref().map(|check| check.date));
         }
-        for shortfall in shortfalls {
-            if shortfall.is_settled
-                || self.is_known(source, &shortfall)
-                || (!shortfall.is_failure && self.is_put_aside(source, &shortfall))
-            {
-                continue;
-            }
-            // A review that is being corrected doesn't count the checks that were made since its
-            // signature.
-            let is_later_check = self.rated.is_some()
-                && shortfall.check != review.check_of(&shortfall.question).map(CheckOutcome::from);
-            let occasion = Occasion {
-                day: shortfall.check.as_ref().map_or(review.as_of, |it| it.date),
-                by: None,
-                review: review.id,
-                is_after_review: !review.can_be_amended() || is_later_check,
-                check: shortfall.check.clone(),
-            };
-            if !self.propose_reopening(framework, &shortfall, &occasion)
-                && (shortfall.is_failure || worst.contains(&shortfall.question))
-            {
-                let id = self.free_id(&shortfall.question);
-                let record = self.new_record(vec![shortfall.question], occasion);
-                self.findings.push(ListedFinding {
-                    is_proposed: true,
-                    ..ListedFinding::new(id, record, &self.plan)
-                });
+        for (shortfall, check) in causes {
+            if let Some(check) = check {
+                self.propose_for_check(source, &shortfall, check);
+            } else {
+                self.propose_for_rating(source, &shortfall, &worst);
             }
         }
     }
 
+    fn propose_for_rating(
+        &mut self,
+        source: ProposingReview<'_>,
+        shortfall: &Shortfall,
+        worst: &[NodeId],
+    ) {
+        let is_known = self
+            .related(shortfall)
+            .any(|finding| finding.closing().is_none_or(|closed| !source.follows(closed)));
+        if shortfall.is_settled
+            || is_known
+            || (!shortfall.is_failure && self.is_put_aside(source, shortfall))
+        {
+            return;
+        }
+        // A check that only misses a higher target belongs to no proposal.
+        let occasion = Occasion { check: None, ..source.occasion(self, shortfall) };
+        let related = self.findings.iter().filter(|it| it.questions.contains(&shortfall.question));
+        let last = related.max_by_key(|it| it.number).filter(|finding| {
+            // The retest with which it was fixed can't speak against the fix.
+            let fix = finding.change.as_ref().zip(shortfall.check.as_ref());
+            fix.is_none_or(|(fix, check)| fix.occasion.check.as_ref() != Some(check))
+        });
+        if let Some(fixed) = last.filter(|it| it.has_not_risen(source.framework, shortfall)) {
+            self.propose_reopening(&fixed.id.clone(), occasion);
+        } else if shortfall.is_failure || worst.contains(&shortfall.question) {
+            self.propose_opening(&shortfall.question, shortfall, occasion);
+        }
+    }
+
+    /// Makes sure that a failed `check` has a finding that isn't closed, unless a person has closed
+    /// one in view of it.
+    fn propose_for_check(
+        &mut self,
+        source: ProposingReview<'_>,
+        shortfall: &Shortfall,
+        check: &LoggedCheck,
+    ) {
+        let question = &check.question;
+        // A finished review has dealt with the checks that it knew.
+        let is_settled = self.rated.is_some_and(|rated| {
+            let known = rated.earlier.log.find(question, &check.check);
+            !rated.can_be_amended()
+                && !rated.is_imported()
+                && known.is_some_and(LoggedCheck::stands)
+        });
+        let occasion = source.occasion(self, shortfall);
+        let mut all = self.findings.iter().chain(&self.deleted);
+        let owner = all.find(|finding| finding.checks.iter().any(|it| it.id == check.id));
+        let fixed = if let Some(owner) = owner {
+            let Some(closed) = owner.closing() else { return };
+            let outcome = CheckOutcome::from(&check.check);
+            if !owner.is_checked_again(closed, question, &outcome)
+                && (is_settled || !source.follows(closed))
+            {
+                return;
+            }
+            // The retest with which it was fixed can't speak against the fix.
+            let fix = owner.change.as_ref().filter(|_| owner.deleted.is_none());
+            fix.is_some_and(|it| owner.is_checked_again(&it.occasion, question, &outcome))
+                .then_some(owner)
+        } else {
+            let subjects =
+                self.findings.iter().filter(|it| self.is_about_whole_subject(it, question));
+            subjects.filter(|it| it.closing().is_some()).max_by_key(|it| it.number)
+        };
+        let is_ignored = is_settled && owner.is_none();
+        let fixed = fixed.filter(|it| it.has_not_risen(source.framework, shortfall));
+        let is_own_relapse = fixed.is_some() && owner.is_some();
+
+        let id = match (self.finding_to_join(question).filter(|_| !is_own_relapse), fixed) {
+            (Some(open), _) => open.id.clone(),
+            _ if is_ignored => return,
+            (None, Some(fixed)) => {
+                let id = fixed.id.clone();
+                self.propose_reopening(&id, occasion);
+                id
+            }
+            (None, None) => {
+                self.propose_opening(&Name::nearest(&check.id.to_string()), shortfall, occasion)
+            }
+        };
+        self.move_check(check, &id);
+    }
+
+    /// Gives `check` to the finding `id`, and takes it from any other.
+    fn move_check(&mut self, check: &LoggedCheck, id: &Name) {
+        let mut findings = std::mem::take(&mut self.findings);
+        for finding in &mut findings {
+            let place = finding.checks.iter().position(|it| it.id == check.id);
+            match (place, finding.id == *id) {
+                (None, true) => finding.checks.push(check.clone()),
+                (Some(place), false) => drop(finding.checks.remove(place)),
+                (None, false) | (Some(_), true) => continue,
+            }
+            self.update_level(finding);
+        }
+        self.findings = findings;
+    }
+
+    /// Proposes a finding for `shortfall`. Returns its id, which follows from `wanted`.
+    fn propose_opening(
+        &mut self,
+        wanted: &Name,
+        shortfall: &Shortfall,
+        occasion: Occasion,
+    ) -> Name {
+        let id = self.free_id(wanted);
+        let record = self.record_for(vec![shortfall.question.clone()], Some(shortfall), occasion);
+        let mut finding = ListedFinding {
+            is_proposed: true,
+            ..ListedFinding::new(id.clone(), record, &self.plan)
+        };
+        self.update_level(&mut finding);
+        self.findings.push(finding);
+        id
+    }
+
+    fn propose_reopening(&mut self, id: &Name, occasion: Occasion) {
+        let Some(finding) = self.findings.iter_mut().find(|it| it.id == *id) else { return };
+        let earlier_actions =
+            self.plan.work().filter(|it| finding.is_addressed_by(it)).map(|it| it.id).collect();
+        finding.is_proposed = true;
+        finding.current.change =
+            Some(StateChange { earlier_actions, ..StateChange::new(FindingState::Open, occasion) });
+    }
+
     /// Finds the shortfalls among the ratings, and among the checks that were made since. A later
     /// check takes the place of the rating, so each question comes from one of the two.
-    fn find_shortfalls(&mut self, workspace: &Workspace) {
+    pub(super) fn find_shortfalls(&mut self, workspace: &Workspace) {
         self.add_shortfalls_of_checks(workspace);
         self.add_shortfalls_of_ratings(workspace);
         self.shortfalls.sort_by(|one, other| one.rank.cmp(&other.rank));
     }
 
-    /// Notes all failed checks, and adds the shortfalls of the checks that follow the ratings.
+    /// Notes all checks that fall short, and adds the shortfalls of the checks that follow the ratings.
     fn add_shortfalls_of_checks(&mut self, workspace: &Workspace) {
-        if self.checks.is_empty() {
+        if self.checks.all_lowest().next().is_none() {
             return;
         }
         let Some(framework) = workspace.framework_of(self.newest) else { return };
@@ -194,8 +332,8 @@ impl FindingList<'_> {
         // severity. Like the ratings, they ignore targets that were set after the closing.
         let source = self.rated.unwrap_or(self.newest);
         let mut inputs = ScoringInputs::new(source.as_of);
-        for (question, latest) in &self.checks {
-            inputs.checks.insert(question.clone(), latest.check.clone());
+        for lowest in self.checks.all_lowest() {
+            inputs.checks.insert(lowest.question.clone(), lowest.check.clone());
         }
         inputs.targets = match &source.settings.targets_at_closing {
             Some(targets) => framework.question_targets(targets),
@@ -205,10 +343,10 @@ impl FindingList<'_> {
 
         for standing in advice::rank_questions(framework, &inputs, &outcome) {
             let question = &standing.question.id;
-            if standing.is_gap()
-                && let Some(severity) = standing.severity()
-            {
-                self.failed_checks.insert(question.clone(), severity);
+            for logged in self.checks.of_question(question) {
+                let found = standing.at_level(&logged.check.level);
+                let shortfall = found.and_then(|it| Shortfall::new(&it, Some(&logged.check)));
+                self.check_shortfalls.extend(shortfall.map(|it| (logged.id, it)));
             }
             if !self.is_checked_since_rating(workspace, question) {
                 continue;
@@ -246,30 +384,26 @@ impl FindingList<'_> {
 
     /// Returns whether `question` has a check that is more recent than its rating.
     fn is_checked_since_rating(&self, workspace: &Workspace, question: &NodeId) -> bool {
-        let Some(latest) = self.checks.get(question) else { return false };
+        let Some(lowest) = self.checks.lowest(question) else { return false };
         // Before the first result, checks are all that is known.
         let Some(rated) = self.rated else { return true };
         // The rating has taken this check into account, even if the answers fell below it.
         let known_check = rated.check_of(question).or(rated.earlier_check(question));
-        if known_check == Some(&latest.check) {
+        if known_check == Some(&lowest.check) {
             return false;
         }
-        // The correction of an earlier review can bring a later check too, so the date counts.
-        workspace.ordinal_of(latest.review) >= Some(rated.ordinal)
-            || latest.check.date > rated.as_of
+        // The correction of an earlier review can bring a later check too, so the date counts. A
+        // recent retest may also have uncovered an old check.
+        self.checks.of_question(question).iter().any(|it| {
+            workspace.ordinal_of(it.place.review) >= Some(rated.ordinal)
+                || it.check.date > rated.as_of
+        })
     }
 
     /// Returns the findings about the question of `shortfall`, with the deleted ones.
     fn related(&self, shortfall: &Shortfall) -> impl Iterator<Item = &ListedFinding> {
         let all = self.findings.iter().chain(&self.deleted);
         all.filter(|it| it.questions.contains(&shortfall.question))
-    }
-
-    /// Returns whether a finding covers `shortfall`, or was fixed or deleted in view of it.
-    fn is_known(&self, source: ProposingReview<'_>, shortfall: &Shortfall) -> bool {
-        self.related(shortfall).any(|finding| {
-            finding.closing().is_none_or(|closed| source.has_seen(finding, closed, shortfall))
-        })
     }
 
     /// Returns whether `shortfall` doesn't count among the worst gaps. The latest finding of an
@@ -279,44 +413,14 @@ impl FindingList<'_> {
         earlier.max_by_key(|it| it.number).is_some_and(|it| source.is_put_aside(it, shortfall))
     }
 
-    /// Proposes to reopen the latest finding about `shortfall`, if that shows no rise since its
-    /// fix. Returns whether it does.
-    fn propose_reopening(
-        &mut self,
-        framework: &Framework,
-        shortfall: &Shortfall,
-        occasion: &Occasion,
-    ) -> bool {
-        let fixed =
-            self.findings.iter_mut().filter(|it| it.questions.contains(&shortfall.question));
-        let Some(finding) = fixed.max_by_key(|it| it.number) else { return false };
-        // The retest with which it was fixed can't speak against the fix.
-        let is_later = !shortfall.is_checked()
-            || finding
-                .change
-                .as_ref()
-                .is_some_and(|it| finding.is_checked_again(&it.occasion, shortfall));
-        if !is_later || finding.compare_level(framework, shortfall).is_none_or(Ordering::is_gt) {
-            return false;
-        }
-        let earlier_actions =
-            self.plan.work().filter(|it| finding.is_addressed_by(it)).map(|it| it.id).collect();
-        finding.is_proposed = true;
-        finding.current.change = Some(StateChange {
-            earlier_actions,
-            ..StateChange::new(FindingState::Open, occasion.clone())
-        });
-        true
-    }
-
-    /// Returns the id of `question`, or one that is derived from it if that is taken. Every device
-    /// finds the same.
-    fn free_id(&self, question: &NodeId) -> Name {
-        let mut id = question.clone();
+    /// Returns `wanted`, or an id that is derived from it if that is taken. Every device finds the
+    /// same.
+    fn free_id(&self, wanted: &Name) -> Name {
+        let mut id = wanted.clone();
         let mut attempt = 1;
         while self.findings.iter().chain(&self.deleted).any(|it| it.id == id) {
             attempt += 1;
-            id = Name::nearest(&format!("{attempt}:{question}"));
+            id = Name::nearest(&format!("{attempt}:{wanted}"));
         }
         id
     }
@@ -332,7 +436,7 @@ impl FindingList<'_> {
     }
 
     fn severity_by_first_question(&self, finding: &ListedFinding, question: &NodeId) -> Severity {
-        let gap = self.shortfall_of(question).filter(|it| it.is_gap());
+        let gap = self.shortfall_of_finding(finding).filter(|it| it.is_gap());
         let priority = self.known_subjects.get(question).copied();
         let priority =
             priority.filter(|_| !self.is_judged(question) && !self.is_silenced(question));

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use muster_base::{
     encoding::to_postcard,
-    ids::{EditId, FrameworkHash, MemberId, NodeId, RungId},
+    ids::{EditId, FrameworkHash, MemberId, NodeId, ReviewId, RungId},
     time::Date,
 };
 use muster_scoring::answer::{
@@ -15,7 +15,9 @@ use muster_scoring::answer::{
 use serde::Serialize;
 
 use crate::{
-    content::agreement::Agreement, document::DossierView, snapshot::rating::EarlierJudgement,
+    content::{agreement::Agreement, check::CheckPlace},
+    document::DossierView,
+    snapshot::rating::EarlierJudgement,
 };
 
 /// Letters that neither look nor sound alike.
@@ -24,6 +26,7 @@ const LETTERS: [char; 16] =
 
 /// The inputs of a review's result that the fingerprint covers.
 pub(super) struct FingerprintInputs<'a> {
+    pub(super) review: ReviewId,
     pub(super) framework: FrameworkHash,
     /// The heads that count in each lane in which anything counts.
     pub(super) lanes: BTreeMap<MemberId, Vec<EditId>>,
@@ -47,13 +50,23 @@ impl FingerprintInputs<'_> {
             "muster inputs v1",
             &(self.framework, &self.lanes, agreed, self.as_of, settings),
         );
-        let EarlierJudgement { checks, ratings, is_format_3, .. } = self.earlier;
+        let EarlierJudgement { checks, log, ratings, is_format_3, .. } = self.earlier;
         if !is_format_3 && !checks.is_empty() {
             let checks: Vec<_> = checks
                 .iter()
-                .map(|(question, it)| (question, &it.check, ratings.get(question)))
+                .map(|(question, check)| (question, check, ratings.get(question)))
                 .collect();
             scored = hash_value("muster checks v1", &(scored.as_bytes(), checks));
+        }
+        // The checks of older formats are among the settings.
+        let place = CheckPlace::during(self.review);
+        let own: Vec<_> = log
+            .all()
+            .filter(|it| !it.is_legacy && (it.place == place || it.withdrawn == Some(place)))
+            .map(|it| (&it.question, &it.check, &it.retests, it.is_withdrawn()))
+            .collect();
+        if !own.is_empty() {
+            scored = hash_value("muster check records v1", &(scored.as_bytes(), own));
         }
         let mut judgement = setting_values(judgement);
         // Merely beginning a correction doesn't change the fingerprint.

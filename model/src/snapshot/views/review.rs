@@ -36,7 +36,10 @@ use super::{
     settings,
 };
 use crate::{
-    content::{agreement::SharedDecision, check::CheckStage},
+    content::{
+        agreement::SharedDecision,
+        check::{CheckLog, CheckStage},
+    },
     control::{
         Amendment,
         fold::{ControlState, FoldedReview},
@@ -121,14 +124,22 @@ impl ReviewSource<'_> {
         let Some((dossier, framework)) = dossier.zip(review_framework(self, folded)) else {
             return earlier;
         };
-        if folded.date.is_some_and(|it| it.imported) {
+        let is_imported = folded.date.is_some_and(|it| it.imported);
+        let stored = dossier.checks(heads);
+        let checks_until = |last: CheckStage| {
+            stored.log(framework, |place| {
+                let ordinal = self.control.reviews.get(&place.review)?.ordinal;
+                // Format 3 copied the checks that counted, and an import has none from before it.
+                let is_read = place.review == folded.id || !(is_format_3 || is_imported);
+                (is_read && (ordinal, place.stage) <= (folded.ordinal, last)).then_some(ordinal)
+            })
+        };
+        let before =
+            if is_imported { CheckLog::default() } else { checks_until(CheckStage::Before) };
+        earlier.set_checks(folded.id, &before, checks_until(CheckStage::During));
+        if is_imported {
             return earlier;
         }
-        earlier.checks = dossier.checks(heads).latest(framework, |review, stage| {
-            let ordinal = self.control.reviews.get(&review)?.ordinal;
-            let is_earlier = (ordinal, stage) < (folded.ordinal, CheckStage::During);
-            (is_earlier && (!is_format_3 || review == folded.id)).then_some(ordinal)
-        });
         let candidates = match heads {
             Some(_) => Vec::from_iter(header.and_then(|it| it.builds_on)),
             None => self.earlier_reviews(folded),
@@ -304,8 +315,6 @@ impl ReviewCache {
         };
         let lanes = people.iter().map(build_lane).collect();
         let (mut review, _) = build_review(past, folded, &lanes, None);
-        review.signed_plan =
-            past.documents.action_plan(folded.assessment, &|it| past.control.member_id_of(it));
         if let Some(current) = current
             && current.review.inputs == review.inputs
             && current.review.result == review.result
@@ -491,6 +500,7 @@ fn set_fingerprint(
     let counting = cached.iter().filter(|(_, it)| !it.heads.is_empty());
     let assessment = source.control.assessments.get(&folded.assessment);
     let inputs_hash = FingerprintInputs {
+        review: folded.id,
         framework: assessment.map_or(FrameworkHash::from_bytes([0; 32]), |it| it.framework),
         lanes: counting.map(|(member, it)| (*member, it.heads.clone())).collect(),
         dossier: &review.dossier,

@@ -15,8 +15,9 @@ use muster_scoring::answer::{
 
 use super::WorkspaceViews;
 use crate::{
+    content::check::{CheckPlace, CheckRecord},
     control::fold::{ControlState, FoldedReview},
-    document::{AuthoredValue, SettingsPage},
+    document::{AuthoredValue, DossierEdit, SettingsPage},
 };
 
 /// Scopes in which to look for a setting, in this order: the review itself, earlier reviews from
@@ -24,9 +25,9 @@ use crate::{
 pub(super) type SettingScopes = Vec<Option<ReviewId>>;
 
 impl WorkspaceViews {
-    /// Returns the settings that take back what the correction of the review `id` would pass on to
+    /// Returns the entries that take back what the correction of the review `id` would pass on to
     /// the next review. `None` if it isn't being corrected, or its dossier is incomplete.
-    pub fn settings_before_correction(&self, id: ReviewId) -> Option<Vec<Setting>> {
+    pub fn entries_before_correction(&self, id: ReviewId) -> Option<Vec<DossierEdit>> {
         let control = self.control();
         let folded = control.review(id)?;
         let finish = folded.last_finish()?;
@@ -37,7 +38,7 @@ impl WorkspaceViews {
         let before = dossier.settings(Some(id), Some(heads.as_slice()));
         let current = dossier.settings(Some(id), None);
         let scopes = setting_scopes(control, folded.assessment, Some(id));
-        let mut settings = Vec::new();
+        let mut edits = Vec::new();
         for ((scope, key), values) in &current {
             if *scope != Some(id) || !reaches_next_review(key) {
                 continue;
@@ -48,10 +49,29 @@ impl WorkspaceViews {
             let old = own.or(inherited).and_then(|it| it.first());
             let old = old.map_or_else(|| cleared(key.clone()), |it| it.value.clone());
             if own != Some(values) && values.iter().any(|it| it.value != old) {
-                settings.push(old);
+                edits.push(DossierEdit::Set { review: Some(id), setting: old });
             }
         }
-        Some(settings)
+
+        let framework =
+            self.frameworks.get(&control.assessments.get(&folded.assessment)?.framework)?;
+        let ordinal = |place: CheckPlace| Some(control.reviews.get(&place.review)?.ordinal);
+        let before = dossier.checks(Some(&heads)).log(framework, ordinal);
+        let place = CheckPlace::during(id);
+        for check in dossier.checks(None).log(framework, ordinal).all() {
+            if check.is_legacy || (check.place != place && check.withdrawn != Some(place)) {
+                continue;
+            }
+            // A check that the correction added stays in the record.
+            let old = before.get(check.id).map_or_else(
+                || CheckRecord { withdrawn: Some(place), ..check.record.clone() },
+                |it| it.record.clone(),
+            );
+            if old != check.record {
+                edits.push(DossierEdit::FollowUp(old.into_follow_up(check.id)));
+            }
+        }
+        Some(edits)
     }
 }
 

@@ -13,7 +13,7 @@ use crate::{
         history_event::{EventKind, HistoryLine},
         op::AuthoredOperation,
     },
-    snapshot::{RemovedReview, Review, Workspace, warning::Warning},
+    snapshot::{RemovedReview, Review, Workspace, reports::PastReports, warning::Warning},
 };
 
 /// Longest list of warnings; the rest is counted.
@@ -30,6 +30,7 @@ impl WorkspaceViews {
         workspace.warnings.extend(sign_off::broken_signatures(&workspace));
         workspace.warnings = cap_warnings(workspace.warnings);
         self.add_unread_reviews(&mut workspace, readable);
+        workspace.reports = self.list_reports(&workspace.plans);
         workspace.close_actions_with_findings();
         workspace
     }
@@ -87,6 +88,7 @@ impl WorkspaceViews {
             expired: expired::own_expired_changes(control, &self.documents, self.device),
             device_exit: expired::device_exit(control, self.device),
             sign_offs: BTreeMap::new(),
+            reports: PastReports::default(),
             removed_reviews: removed_reviews(control),
             // This is filled in by the replica in the `sync` crate, which knows the keys on this
             // device.

@@ -5,6 +5,7 @@ use muster_base::{ids::WorkspaceId, names::is_same_name};
 use muster_model::{
     content::{edit::Edit, free_text::FreeTextEdit},
     control::op::RenameTarget,
+    intent::Changeset,
     people::InvitationTerms,
     rights::refusal::{NamedItem, Refusal},
 };
@@ -91,6 +92,23 @@ impl NodeActor {
         }
         copied?;
         Ok(code)
+    }
+
+    pub(in crate::node) fn apply_changeset(
+        &mut self,
+        id: WorkspaceId,
+        changeset: Changeset,
+    ) -> Result<Committed, CommandError> {
+        if !changeset.needs_snapshot() {
+            return self.apply_edits(id, changeset.into_edits());
+        }
+        let mut stored = Vec::new();
+        let edits = self.open_workspace(id)?.prepare_edits(changeset, &mut stored);
+        let committed = edits.and_then(|it| self.apply_edits(id, it));
+        if committed.is_err() {
+            self.open_workspace(id)?.discard_files(&stored)?;
+        }
+        committed
     }
 
     pub(in crate::node) fn apply_edits(

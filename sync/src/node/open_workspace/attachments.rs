@@ -2,7 +2,10 @@
 
 use muster_base::{ids::FileId, time::Date};
 use muster_model::{
-    findings::RecordCheck,
+    content::{
+        action::{FollowUpKey, FollowUpValue},
+        edit::Edit,
+    },
     intent::{Changeset, Intent as _, IntentContext},
     review::AddEvidence,
     rights::refusal::Refusal,
@@ -14,7 +17,7 @@ use crate::{
     format::{keys::ContentKey, randomness},
     node::{
         clock,
-        command::{Attached, AttachedFile, AttachedTo, CommandError, OpenedFile},
+        command::{Attached, AttachedFile, CommandError, OpenedFile},
     },
     transport::{
         attachments::FileTask,
@@ -72,7 +75,7 @@ impl OpenWorkspace {
         }
     }
 
-    /// Encrypts and stores a file, then adds it to the answer or check.
+    /// Encrypts and stores a file, then adds it to the answer.
     pub(in crate::node) fn attach_file(
         &mut self,
         attached: AttachedFile,
@@ -81,23 +84,16 @@ impl OpenWorkspace {
         self.replica.refresh()?;
         self.update_snapshot();
         let me = self.workspace.me.ok_or(CommandError::NoWorkspace)?;
-        let (respondent, evidence) = match attached.to {
-            AttachedTo::Answer(guest) => {
-                let answer =
-                    self.workspace.answer_to_prove(attached.review, guest, &attached.question)?;
-                (guest.unwrap_or(me), answer.evidence.clone())
-            }
-            AttachedTo::Check => (
-                me,
-                RecordCheck::own(&self.workspace, attached.review, &attached.question)?.evidence,
-            ),
-        };
-        if let Some(file) = self.find_attached(&evidence, &attached) {
+        let AttachedFile { review, guest, question, name, bytes, kind, date } = attached;
+        let respondent = guest.unwrap_or(me);
+        let mut evidence =
+            self.workspace.answer_to_prove(review, guest, &question)?.evidence.clone();
+        evidence.retain(|it| it.is_of_kind(&kind) && it.date() == date);
+        if let Some(file) = self.find_attached(&evidence, &bytes) {
             return Ok(Attached { file, envelopes: Vec::new() });
         }
-        let AttachedFile { review, to, question, name, bytes, kind, date } = attached;
         let key = randomness::random_bytes()?;
-        let is_draft = matches!(to, AttachedTo::Answer(None))
+        let is_draft = guest.is_none()
             && self
                 .workspace
                 .reviews
@@ -114,17 +110,7 @@ impl OpenWorkspace {
         // `now` is in UTC, and the user's local date may be one day ahead.
         let today = Date::of_days(now.date().days_since_epoch().saturating_add(1));
         let context = IntentContext { workspace: &self.workspace, now, today };
-        let changeset = match to {
-            AttachedTo::Answer(guest) => {
-                AddEvidence { review, guest, question, piece }.prepare(&context)
-            }
-            AttachedTo::Check => {
-                RecordCheck::own(&self.workspace, review, &question).and_then(|mut it| {
-                    it.evidence.push(piece);
-                    it.prepare(&context)
-                })
-            }
-        };
+        let changeset = AddEvidence { review, guest, question, piece }.prepare(&context);
         let edits = changeset.map(Changeset::into_edits).map_err(CommandError::from);
         match edits.and_then(|edits| self.write(|it| it.save_edits(edits, now))) {
             Ok(envelopes) => Ok(Attached { file, envelopes }),
@@ -135,16 +121,56 @@ impl OpenWorkspace {
         }
     }
 
-    /// Returns the file that `evidence` already has with the same bytes, kind of evidence and date
-    /// as `wanted`, if there is one.
-    fn find_attached(&mut self, evidence: &[Evidence], wanted: &AttachedFile) -> Option<FileId> {
-        let size = u64::try_from(wanted.bytes.len()).ok();
-        let candidates =
-            evidence.iter().filter(|it| it.is_of_kind(&wanted.kind) && it.date() == wanted.date);
-        let files = candidates.filter_map(Evidence::file_ref).filter(|it| Some(it.size) == size);
-        files
-            .map(|it| it.id)
-            .find(|file| self.open_file(*file).is_ok_and(|it| it.bytes == wanted.bytes))
+    /// Checks the plan that `changeset` expects, and stores its files. Returns its edits, in which
+    /// the checks refer to these files. `stored` gets their ids, also if a later one fails.
+    pub(in crate::node) fn prepare_edits(
+        &mut self,
+        mut changeset: Changeset,
+        stored: &mut Vec<FileId>,
+    ) -> Result<Vec<Edit>, CommandError> {
+        self.check_writable()?;
+        self.replica.refresh()?;
+        self.update_snapshot();
+        changeset.check_plan(&self.workspace)?;
+        let files = changeset.take_files();
+        let mut edits = changeset.into_edits();
+        for edit in &mut edits {
+            let Edit::FollowUp { entries, .. } = edit else { continue };
+            for entry in entries {
+                let (FollowUpKey::CheckRecord(id), Some(FollowUpValue::CheckRecord(record))) =
+                    entry
+                else {
+                    continue;
+                };
+                for (_, file) in files.iter().filter(|(check, _)| check == id) {
+                    if self.find_attached(&record.check.evidence, &file.bytes).is_some() {
+                        continue;
+                    }
+                    let key = randomness::random_bytes()?;
+                    let id = self.files.attach_file(
+                        record.check.by,
+                        &file.bytes,
+                        &ContentKey::from_bytes(key),
+                    )?;
+                    stored.push(id);
+                    record.check.evidence.push(file.to_evidence(id, key));
+                }
+            }
+        }
+        Ok(edits)
+    }
+
+    /// Deletes files whose check could not be saved.
+    pub(in crate::node) fn discard_files(&mut self, files: &[FileId]) -> Result<(), CommandError> {
+        Ok(files.iter().try_for_each(|it| self.files.discard_unreferenced(*it))?)
+    }
+
+    /// Returns the file among `evidence` that has these `bytes`, if there is one.
+    fn find_attached(&mut self, evidence: &[Evidence], bytes: &[u8]) -> Option<FileId> {
+        let size = u64::try_from(bytes.len()).ok();
+        let files =
+            evidence.iter().filter_map(Evidence::file_ref).filter(|it| Some(it.size) == size);
+        files.map(|it| it.id).find(|file| self.open_file(*file).is_ok_and(|it| it.bytes == bytes))
     }
 
     /// Opens a file that a readable answer refers to.

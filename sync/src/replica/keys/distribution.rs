@@ -60,6 +60,7 @@ impl Replica {
         wrote |= self.write_complaint()?;
         wrote |= self.deliver_replies(now)?;
         wrote |= self.count_missed_recordings(now)?;
+        wrote |= self.copy_stranded_checks(now)?;
         wrote |= self.finish_sitting(now)?;
         Ok(self.erase_replaced_text(now)? || wrote)
     }

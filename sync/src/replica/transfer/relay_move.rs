@@ -1,8 +1,7 @@
 //! The team's move to another relay, as every device reads it from the control history.
 //!
 //! A move needs no operation of its own. It begins when an owner changes the switch from one relay
-//! to another. An owner ends it early by setting the switch to the position that it has, which
-//! changes nothing for 0.4.
+//! to another. An owner ends it early by setting the switch to the position that it has.
 
 use std::collections::BTreeSet;
 

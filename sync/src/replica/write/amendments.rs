@@ -12,7 +12,6 @@ use muster_model::{
         fold::RejectReason,
         op::{ControlOp, RevealedLane, Role},
     },
-    document::DossierEdit,
     rights::refusal::Refusal,
     snapshot::Workspace,
 };
@@ -38,11 +37,7 @@ impl Replica {
     /// Gives up the correction of `review`, and takes back what the next review would get from it.
     pub(super) fn discard_correction(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let assessment = self.snapshot().reviews.get(&review).ok_or(Refusal::NoReview)?.assessment;
-        let settings = self.state.views.settings_before_correction(review).unwrap_or_default();
-        let edits: Vec<DossierEdit> = settings
-            .into_iter()
-            .map(|setting| DossierEdit::Set { review: Some(review), setting })
-            .collect();
+        let edits = self.state.views.entries_before_correction(review).unwrap_or_default();
         for part in edits.chunks(MAX_SETTINGS) {
             self.write_dossier(assessment, part, now)?;
         }

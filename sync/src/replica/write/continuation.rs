@@ -16,9 +16,9 @@ use muster_base::{
 };
 use muster_model::{
     content::{
-        action::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey, FollowUpValue},
+        action::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey},
         agreement::Agreement,
-        check::{BEFORE_ALL_REVIEWS, CheckOutcome, LatestChecks},
+        check::{CheckLog, CheckOutcome, CheckPlace, CheckRecord},
         edit::Edit,
         free_text::FreeTextEdit,
     },
@@ -177,9 +177,6 @@ impl Copier<'_> {
             nodes.iter().map(|node| (self.people.id(*member), node.clone()))
         });
         let assignments = assignments.collect();
-        if !original.is_imported() {
-            self.copy_checks(&original.earlier.checks, assessment)?;
-        }
         let opening = ControlOp::OpenReview {
             assessment,
             title: original.title.clone(),
@@ -190,6 +187,7 @@ impl Copier<'_> {
         };
         let review = ReviewId::of_op(self.replica.write_opening_op(opening, self.now)?);
         self.reviews.insert(original.id, review);
+        self.copy_checks(&original.earlier.log, assessment)?;
         self.copy_levels(original, review)?;
         self.replica.write_edit(Edit::Reveal(review), self.now)?;
         self.copy_dossier(original, assessment, review)?;
@@ -290,13 +288,14 @@ impl Copier<'_> {
             if has_other_agreement
                 || check.map(CheckOutcome::from) != copy.check_of(&question).map(CheckOutcome::from)
             {
-                let value =
-                    Some(check.cloned().map_or(JudgementValue::Removed, JudgementValue::Check));
-                let setting = self.people.setting(Setting::Judgement {
-                    key: JudgementKey::Check(question.clone()),
-                    value,
-                });
-                edits.push(DossierEdit::Set { review: Some(review), setting });
+                // The check becomes the review's own, until `copy_checks` writes the next log.
+                let counted = check.and_then(|it| copy.earlier.log.find(&question, it));
+                let place = CheckPlace::during(review);
+                for logged in copy.earlier.log.of_question(&question) {
+                    let withdrawn = counted.is_none_or(|it| it.id != logged.id).then_some(place);
+                    let record = CheckRecord { place, withdrawn, ..logged.record.clone() };
+                    edits.push(DossierEdit::FollowUp(record.into_follow_up(logged.id)));
+                }
             }
             if has_other_agreement {
                 edits.push(DossierEdit::Agree {
@@ -309,34 +308,46 @@ impl Copier<'_> {
         self.write_dossier(assessment, &edits)
     }
 
-    /// Makes `wanted` the latest checks of `assessment`, after the reviews that are copied so far.
+    /// Makes `wanted` the checks of `assessment`. Each review is finished with the checks that its
+    /// original knew, so the next call replaces them.
     fn copy_checks(
         &mut self,
-        wanted: &LatestChecks,
+        wanted: &CheckLog,
         assessment: AssessmentId,
     ) -> Result<(), WriteError> {
-        let snapshot = self.replica.snapshot();
-        let last = snapshot.assessments.get(&assessment).and_then(|it| snapshot.last_review(it));
-        let review = last.map_or(BEFORE_ALL_REVIEWS, |it| it.id);
-        let present = snapshot.latest_checks(assessment);
-        let mut edits = Vec::new();
-        for question in wanted.keys().chain(present.keys()).collect::<BTreeSet<_>>() {
-            let mut check = wanted.get(question).map(|it| it.check.clone());
-            if let Some(check) = &mut check {
-                self.people.rewrite_check(check);
-            }
-            if check.as_ref() != present.get(question).map(|it| &it.check) {
-                edits.push(DossierEdit::FollowUp((
-                    FollowUpKey::Check(review, question.clone()),
-                    Some(FollowUpValue::Check(check)),
-                )));
+        let present = self.replica.snapshot().check_log(assessment);
+        let mut entries = BTreeMap::new();
+        entries.extend(present.all().map(|it| (FollowUpKey::CheckRecord(it.id), None)));
+        for logged in wanted.all() {
+            let mut record = logged.record.clone();
+            self.people.rewrite_check(&mut record.check);
+            self.people.replace(&mut record.corrected_by);
+            record.place = self.copied_place(record.place);
+            record.withdrawn = record.withdrawn.map(|it| self.copied_place(it));
+            if present.get(logged.id).is_some_and(|it| it.record == record) {
+                entries.remove(&FollowUpKey::CheckRecord(logged.id));
+            } else {
+                entries.extend([record.into_follow_up(logged.id)]);
             }
         }
+        let edits: Vec<_> = entries.into_iter().map(DossierEdit::FollowUp).collect();
         self.write_dossier(assessment, &edits)
     }
 
-    /// Copies the findings and the latest checks, if the plan of `original` holds those of its
-    /// series.
+    /// Returns `place` among the copies. The nearest earlier copy stands in for a review without
+    /// one.
+    fn copied_place(&self, place: CheckPlace) -> CheckPlace {
+        if let Some(review) = self.reviews.get(&place.review) {
+            return CheckPlace { review: *review, ..place };
+        }
+        let ordinal = self.old.ordinal_of(place.review);
+        let copies =
+            self.reviews.iter().map(|(original, copy)| (self.old.ordinal_of(*original), *copy));
+        let before = copies.filter(|(it, _)| *it < ordinal).max();
+        before.map_or(CheckPlace::BEFORE_ALL_REVIEWS, |(_, copy)| CheckPlace::after(copy))
+    }
+
+    /// Copies the findings and today's checks, if the plan of `original` holds those of its series.
     fn copy_findings(
         &mut self,
         original: AssessmentId,
@@ -387,6 +398,8 @@ impl Copier<'_> {
                 key,
                 FollowUpKey::Estimate(_)
                     | FollowUpKey::Finding(..)
+                    | FollowUpKey::Update(..)
+                    | FollowUpKey::CheckRecord(_)
                     | FollowUpKey::Check(..)
                     | FollowUpKey::ReplacedCheck { .. }
                     | FollowUpKey::Verdict(..)
@@ -448,7 +461,10 @@ fn list_settings(all: &ReviewSettings) -> impl Iterator<Item = Setting> {
     let judgement = all.judgement.keys().filter(|it| {
         !matches!(
             it,
-            JudgementKey::Finding(_) | JudgementKey::Carried(_) | JudgementKey::FindingNumbers
+            JudgementKey::Check(_)
+                | JudgementKey::Finding(_)
+                | JudgementKey::Carried(_)
+                | JudgementKey::FindingNumbers
         )
     });
     keys.extend(judgement.cloned().map(SettingKey::Judgement));
@@ -506,13 +522,13 @@ impl NewMembers {
             *id = self.id(*id);
         }
         match value {
-            JudgementValue::Check(check) => self.rewrite_check(check),
             JudgementValue::Origin(origin) => {
                 self.replace_keys(&mut origin.roles);
                 self.replace(origin.signers.iter_mut().map(|(id, _)| id));
                 self.replace(origin.decided.values_mut().filter_map(|(id, _)| id.as_mut()));
             }
             JudgementValue::Text(_)
+            | JudgementValue::Check(_)
             | JudgementValue::Carried(_)
             | JudgementValue::Summary { .. }
             | JudgementValue::Finding(_)

@@ -4,7 +4,7 @@
 use muster_base::{ids::ReviewId, time::Timestamp};
 use muster_model::{
     content::{
-        action::{FollowUpKey, FollowUpValue},
+        check::{CheckPlace, CheckRecord},
         summary::SignedSummary,
     },
     control::op::Role,
@@ -57,11 +57,14 @@ impl Replica {
         for question in
             workspace.framework_of(previous).into_iter().flat_map(|it| previous.outgrown_checks(it))
         {
-            if review.earlier_check(&question) == previous.earlier_check(&question) {
-                edits.push(DossierEdit::FollowUp((
-                    FollowUpKey::Check(previous.id, question),
-                    Some(FollowUpValue::Check(None)),
-                )));
+            if review.earlier_check(&question) != previous.earlier_check(&question) {
+                continue;
+            }
+            let checks = review.earlier.log.of_question(&question).iter();
+            for check in checks.filter(|it| !it.is_withdrawn() && it.place.review != id) {
+                let withdrawn = Some(CheckPlace::after(previous.id));
+                let record = CheckRecord { withdrawn, ..check.record.clone() };
+                edits.push(DossierEdit::FollowUp(record.into_follow_up(check.id)));
             }
         }
         for edit in edits {

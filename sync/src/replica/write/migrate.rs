@@ -1,13 +1,18 @@
 //! Migration of an assessment to another version of its framework, in one step.
 
-use muster_base::{ids::AssessmentId, time::Timestamp};
+use std::collections::BTreeSet;
+
+use muster_base::{
+    ids::{AssessmentId, StreamId},
+    time::Timestamp,
+};
 use muster_model::{
-    content::edit::Edit, editions::is_version_of, rights::refusal::Refusal,
-    series::carry_over::carry_over,
+    content::edit::Edit, control::op::Role, document::SharedDocument, editions::is_version_of,
+    rights::refusal::Refusal, series::carry_over::carry_over,
 };
 use muster_scoring::framework::Framework;
 
-use super::{WriteResult, refuse_edit};
+use super::{WriteError, WriteResult, refuse_edit};
 use crate::replica::Replica;
 
 impl Replica {
@@ -52,5 +57,30 @@ impl Replica {
             ids.extend(self.write_follow_ups(assessment, carried.follow_ups, now)?);
         }
         Ok(ids)
+    }
+
+    /// Copies the checks that arrive after their series has moved to a new edition. Returns whether
+    /// there were any.
+    pub(in crate::replica) fn copy_stranded_checks(
+        &mut self,
+        now: Timestamp,
+    ) -> Result<bool, WriteError> {
+        let assessments = &self.control().assessments;
+        let editions: BTreeSet<_> = assessments.values().map(|it| it.framework).collect();
+        if editions.len() < 2 || self.my_role() < Some(Role::Facilitator) {
+            return Ok(false);
+        }
+        let heads =
+            assessments.keys().filter_map(|it| self.state.views.document(StreamId::dossier(*it)));
+        let state = (self.control().reviews.len(), heads.flat_map(SharedDocument::heads).collect());
+        if self.state.checks_copied_at == state {
+            return Ok(false);
+        }
+        self.state.checks_copied_at = state;
+        let stranded = self.snapshot().stranded_checks();
+        for (assessment, entry) in &stranded {
+            self.in_transaction(|it| it.write_follow_ups(*assessment, vec![entry.clone()], now))?;
+        }
+        Ok(!stranded.is_empty())
     }
 }

@@ -10,7 +10,7 @@ use muster_base::{
 };
 use muster_model::{
     content::{
-        action::{ActionEntry, FollowUpKey, FollowUpValue},
+        action::{ActionEntry, Estimate, FollowUpKey, FollowUpValue},
         edit::{Edit, GuestEdit, ImportedContent},
     },
     control::op::ReviewDate,
@@ -44,6 +44,12 @@ impl Replica {
         let settings = content.settings();
         let mut edits = vec![Edit::Set { assessment, review: Some(review), settings }];
         if !content.actions.is_empty() {
+            let snapshot = self.snapshot();
+            let plan = snapshot.plans.get(&assessment).map(AsRef::as_ref);
+            edits.push(Edit::FollowUp {
+                assessment,
+                entries: Estimate::of_imported(plan, &content.actions),
+            });
             let new = content.actions.iter().filter(|(_, entry)| entry.is_title());
             let origins = new.map(|&(action, _)| (action, ActionEntry::Review(Some(review))));
             edits.push(Edit::Plan {

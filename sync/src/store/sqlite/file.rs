@@ -188,7 +188,8 @@ pub(super) fn raise_format(path: &Path) -> Result<(), StoreError> {
     Err(StoreError::OpenInOlder)
 }
 
-fn needs_raising(path: &Path) -> bool {
+/// Returns whether the log at `path` has an older format that this program reads.
+pub(crate) fn needs_raising(path: &Path) -> bool {
     let Ok(db) = connect_immutable(path).or_else(|_| open_read_only(path)) else { return false };
     let found = db.pragma_query_value(None, "user_version", |row| row.get::<_, u8>(0));
     found.is_ok_and(|it| (OLDEST_VERSION..VERSION).contains(&it))

@@ -1,4 +1,4 @@
-//! Names (ALPN) of the protocols, such as `muster/sync/4`. Each ends with the format.
+//! Names (ALPN) of the protocols, such as `muster/sync/5`. Each ends with the format.
 //!
 //! Devices exchange data only if they write the same format. Both sides of a handshake still offer
 //! the older names, so that it completes, and the newer device then closes the connection. So each

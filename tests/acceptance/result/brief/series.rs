@@ -64,7 +64,7 @@ fn a_correction_keeps_the_numbers_of_findings_and_reuses_none() {
     // A late decision would have to be confirmed here.
     ana.ok(&["review", "correct", "--reason", "Another slip"]);
     decide(&ana, "T5", "3");
-    ana.ok(&["finding", "delete", "2"]);
+    ana.ok(&["finding", "delete", "2", "--reason", "A slip"]);
     assert_eq!(numbers(), [1]);
     repeat_review(&ana, "H2", &["Ben"]);
     decide(&ana, "T5", "1");
@@ -92,7 +92,7 @@ fn a_discarded_correction_leaves_the_next_review_as_it_was() {
     assert_says(&before, &["The restore was slow", "The gate is open"]);
 
     run("H1", &["review", "correct", "--reason", "A slip", "--yes"]);
-    run("H1", &["check", "T5", "1", "--tested", "The restore failed"]);
+    run("H1", &["check", "T5", "1", "--tested", "The restore failed", "--retest"]);
     run("H1", &["check", "L2", "1", "--document", "No budget"]);
     run("H1", &["review", "edit", "--target", "staffing=4"]);
     assert_says(&next_review(), &["The restore failed", "No budget"]);
@@ -173,7 +173,10 @@ fn a_check_outranks_claims_and_decisions_and_the_report_says_what_was_examined()
     );
     assert_says(&report(&ana, &[]), &["What was examined", "Minutes of the board.", "restore.log"]);
     for day in ["tomorrow", "2999-01-01"] {
-        assert_eq!(ana.run(&["check", "T5", "5", "--tested", "Fine.", "--date", day]).code, 1);
+        assert_eq!(
+            ana.run(&["check", "T5", "5", "--tested", "Fine.", "--date", day, "--retest"]).code,
+            1
+        );
     }
 
     repeat_review(&ana, "H2", &["Ben", "Cleo"]);
@@ -187,7 +190,7 @@ fn a_check_outranks_claims_and_decisions_and_the_report_says_what_was_examined()
     );
     ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
     assert_says(&ana.ok(&["check"]), &["An answer changed since the last check"]);
-    ana.ok(&["check", "T5", "4", "--tested", "It took two hours."]);
+    ana.ok(&["check", "T5", "4", "--tested", "It took two hours.", "--retest"]);
     ana.ok(&["finding", "edit", "1", "--state", "fixed"]);
     assert_says(
         &report(&ana, &[]),
@@ -213,7 +216,7 @@ fn earlier_checks_alone_are_nothing_to_sign() {
     let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
     carry_failed_check(&ana, &[]);
     assert_says(&ana.run(&["review", "finish", "--yes"]).err, &["no result to sign"]);
-    ana.ok(&["check", "T5", "4", "--tested", "It took two hours."]);
+    ana.ok(&["check", "T5", "4", "--tested", "It took two hours.", "--retest"]);
     ana.ok(&["review", "finish", "--yes"]);
 }
 
@@ -221,8 +224,9 @@ fn earlier_checks_alone_are_nothing_to_sign() {
 fn a_check_of_the_last_review_yields_to_no_older_one_and_its_withdrawal_fixes_nothing() {
     let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
     carry_failed_check(&ana, &["Ben"]);
-    let older = ana.run(&["check", "T5", "4", "--document", "Policy.", "--date", "yesterday"]);
-    assert_says(&older.err, &["more recent check"]);
+    let older =
+        ana.run(&["check", "T5", "4", "--document", "Policy.", "--date", "yesterday", "--retest"]);
+    assert_says(&older.err, &["can't be older"]);
     assert_says(&ana.ok(&["check", "T5", "--clear"]), &["no check"]);
     assert_eq!(ana.finding_states(), "1 open");
 }
@@ -389,7 +393,7 @@ fn a_failed_test_is_lost_neither_to_a_concurrent_check_nor_to_the_closing() {
     }
     ana.sync_with(&phone);
     assert_eq!(finding_titles(&ana).len(), 2);
-    assert_says(&ana.ok(&["check"]), &["Two checks differ"]);
+    assert_says(&ana.ok(&["check"]), &["level 1, Ad hoc", "Lowest check", "Policy."]);
 
     phone.ok(&["check", "P4", "1", "--tested", "No one was reached."]);
     phone.ok(&["finding", "add", "The gate is open"]);
@@ -426,7 +430,7 @@ fn signed_deliverables_stay_the_same_when_a_person_is_removed() {
     let signed = report(&ana, &[]);
     assert_says(&signed, &[" · Ben |"]);
     ana.ok(&["member", "remove", "Ben", "--yes"]);
-    assert_eq!(report(&ana, &[]), signed);
+    assert_eq!(report(&ana, &["--signed-version", "1"]), signed);
 }
 
 #[test]

@@ -144,14 +144,18 @@ fn follow_up_text(value: &FollowUpValue) -> Option<String> {
             | FindingEntry::Response(text) => Some(text.clone()),
             FindingEntry::Record(it) => Some(it.title.clone()),
             FindingEntry::State(it) => Some(it.note.clone()),
-            FindingEntry::Questions(_) | FindingEntry::Severity(_) => None,
+            FindingEntry::Questions(_)
+            | FindingEntry::Severity(_)
+            | FindingEntry::AcceptedUntil(_)
+            | FindingEntry::Unchecked(_) => None,
         },
         FollowUpValue::Check(check) => check.as_ref().map(|it| it.seen.clone()),
         FollowUpValue::Summary(it) => Some(it.text.clone()),
         FollowUpValue::Paragraph(text) => Some(text.clone()),
         FollowUpValue::Verdict(it) => Some(it.response.clone()),
         FollowUpValue::Request(it) => Some(it.text.clone()),
-        FollowUpValue::Estimate(_) | FollowUpValue::Interval(_) => None,
+        FollowUpValue::CheckRecord(it) => Some(it.check.seen.clone()),
+        FollowUpValue::Estimate(_) | FollowUpValue::Interval(_) | FollowUpValue::Update(_) => None,
         FollowUpValue::Completion { figure } => figure.as_ref().map(ToString::to_string),
     }
 }

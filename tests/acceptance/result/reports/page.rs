@@ -28,7 +28,13 @@ fn the_rating_is_signed_and_the_plan_is_todays() {
     for text in [ana.page(), export(&ana, "pptx", &[]), export(&ana, "docx", &[])] {
         assert_has(
             &text,
-            &["Buy a lock", "€3,000", "Fund the lock", "Review signed by Ana", &review.fingerprint],
+            &[
+                "Buy a lock",
+                "€3,000",
+                "Fund the lock",
+                "Ratings signed by Ana",
+                &review.fingerprint,
+            ],
         );
         assert_lacks(&text, &["Draft:"]);
     }

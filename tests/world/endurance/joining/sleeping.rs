@@ -8,7 +8,7 @@ use std::time::Duration;
 use muster_base::ids::ReviewId;
 use muster_model::{content::edit::Edit, control::op::Role, intent::Changeset};
 use muster_sync::node::{
-    command::{AttachedFile, AttachedTo, CommandError},
+    command::{AttachedFile, CommandError},
     state::delivery::DeliveryStage,
 };
 
@@ -23,7 +23,7 @@ async fn change_answer(ben: &Device, review: ReviewId, level: usize) -> Result<(
     }
     let file = AttachedFile {
         review,
-        to: AttachedTo::Answer(None),
+        guest: None,
         question,
         name: "evidence".to_owned(),
         bytes: vec![7; level << 18],

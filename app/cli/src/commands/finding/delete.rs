@@ -10,11 +10,17 @@ use crate::{
 };
 
 /// Delete a finding, or turn a proposal down
+///
+/// A finding that was signed needs a reason. Reports list it as withdrawn, up to and including the
+/// next signed one.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster finding delete 5")]
 pub(crate) struct Args {
     /// Number in the list, or the related question
     finding: String,
+    /// Why it is withdrawn
+    #[arg(long, value_name = "TEXT")]
+    reason: Option<String>,
 }
 
 pub(super) async fn run(
@@ -24,11 +30,19 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     let context = session.context()?;
     let finding = context.find_finding(&args.finding)?.finding;
-    let intent = DeleteFinding { review: context.review.id, id: finding.id };
+    let intent = DeleteFinding {
+        review: context.review.id,
+        id: finding.id,
+        reason: args.reason.unwrap_or_default(),
+    };
     session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
-    if session.context()?.plan_view().all_findings().any(|it| it.finding.id == intent.id) {
+    let view = session.context()?.plan_view();
+    if view.all_findings().any(|it| it.finding.id == intent.id) {
         return crate::shared::plan::print_saved_finding(session, &intent.id, out);
     }
     out.line(format!("Deleted the finding “{}”", finding.title))?;
+    if view.withdrawn.iter().any(|it| it.id == intent.id) {
+        out.line("The signed report keeps it. Updates list it as withdrawn, with your reason.")?;
+    }
     out.json(json!({ "deleted": intent.id }))
 }

@@ -20,6 +20,9 @@ pub(super) fn run(session: &CliSession, out: &mut CliOutput) -> Result<(), Failu
     let context = session.context()?;
     let view = context.plan_view();
     view.findings.iter().try_for_each(|it| plan::print_finding(it, out))?;
+    for it in &view.withdrawn {
+        out.line(format!("{}: {}. {}", tr!("board-withdrawn"), it.number, it.describe()))?;
+    }
     out.line(view.count_findings())?;
     let total = view.total().describe();
     if !total.is_empty() {

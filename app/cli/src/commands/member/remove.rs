@@ -11,7 +11,9 @@ use serde_json::json;
 
 use crate::{
     arguments::{UserConsent, find},
-    output::{CliOutput, failure::Failure, recovery_code::print_new_code},
+    output::{
+        CliOutput, failure::Failure, notes::note_older_devices, recovery_code::print_new_code,
+    },
     session::CliSession,
     shared::removal::{note_folder_access, note_unsynced, sync_before_removal},
 };
@@ -74,6 +76,7 @@ async fn remove_member(
     if is_me && let Some(warning) = warn_before_leaving(&synced) {
         out.note(format!("{}. {}", warning.headline, warning.remedy))?;
     }
+    note_older_devices(&synced, out)?;
     let new_code = session.commit(workspace, &intent, consent).await?.recovery_code;
     out.line(if is_me {
         format!("You left “{}”", workspace.name)
@@ -114,6 +117,7 @@ async fn revoke_device(
     if let Some(seen) = synced.sync.peers.get(&card.device).and_then(|it| it.last_seen) {
         out.note(format!("“{name}” was last seen {}.", local_time::format_minute(seen)))?;
     }
+    note_older_devices(&synced, out)?;
     session.commit(&synced.workspace, &RevokeDevice(card.device), consent).await?;
     out.line(format!("“{name}” of {} was removed", member.name))?;
     note_folder_access(&synced, &format!("“{name}”"), out)?;

@@ -1,6 +1,6 @@
 //! `muster report FILE.zip`: lists or saves the package for an auditor.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, path::Path};
 
 use muster_core::{
     text::{i18n::tr, labels},
@@ -63,6 +63,7 @@ impl PackageOptions {
 
 pub(super) async fn save(
     args: &Args,
+    path: &Path,
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
@@ -90,13 +91,8 @@ pub(super) async fn save(
     if args.package.dry_run {
         return list_files(&entries, &contents, out);
     }
-    let file = ReportFile {
-        path: &args.file,
-        format,
-        options,
-        package: Some(contents),
-        overwrite: args.force.into(),
-    };
+    let file =
+        ReportFile { path, format, options, package: Some(contents), overwrite: args.force.into() };
     report_file::save(file, session, out).await
 }
 

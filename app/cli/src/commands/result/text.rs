@@ -67,7 +67,8 @@ pub(super) fn print_screen(
     out.lines(note.lines())?;
     let rows: Vec<_> = page.scores.chart().rows.iter().map(dimension_row).collect();
     out.line("")?;
-    let gaps = wrap(&page.gaps.describe());
+    let gaps = page.revisions().into_iter().map(|it| it.join(" ")).chain([page.gaps.describe()]);
+    let gaps = gaps.map(|it| wrap(&it)).collect::<Vec<_>>().join("\n");
     let grounds = wrap(&page.grounds);
     let decision = match page.decision.as_str() {
         "" => String::new(),

@@ -5,7 +5,7 @@ use muster_model::{control::ReviewState, review::Reveal};
 use serde_json::json;
 
 use crate::{
-    output::{CliOutput, failure::Failure},
+    output::{CliOutput, failure::Failure, notes::note_older_devices},
     session::CliSession,
     shared::answer::replies::note_unclear_lines,
 };
@@ -27,6 +27,7 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     let context = session.selected_review_preferring(|it| it.state == ReviewState::Open)?;
     note_unclear_lines(&context, out)?;
+    note_older_devices(&context.synced, out)?;
     let review = &context.review;
     session
         .commit(context.workspace(), &Reveal { review: review.id }, args.yes.into())

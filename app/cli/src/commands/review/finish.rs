@@ -13,14 +13,15 @@ use serde_json::json;
 
 use crate::{
     arguments::UserConsent,
-    output::{CliOutput, failure::Failure},
+    output::{CliOutput, failure::Failure, notes::note_older_devices},
     session::{CliSession, confirm_cautions, prepare},
 };
 
 /// Sign the result and finish the review
 ///
-/// It ends collecting if necessary. The plan stays editable; the rating changes only with
-/// `muster review correct`.
+/// You sign the ratings with the findings, plan and summary, which `muster report -` shows. Later
+/// changes to those print as updates; a rating changes only with `muster review correct`. It ends
+/// collecting if necessary.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster review finish --next year")]
 pub(crate) struct Args {
@@ -46,6 +47,7 @@ pub(super) async fn run(
     let workspace = context.workspace();
     let assessment = context.review.assessment;
     crate::shared::answer::replies::note_unclear_lines(&context, out)?;
+    note_older_devices(&context.synced, out)?;
     let finish = FinishReview { review: context.review.id, note: args.note.unwrap_or_default() };
     let current = || session.selected_review_preferring(|it| it.id == finish.review);
     let mut edits = prepare(workspace, &finish)?;

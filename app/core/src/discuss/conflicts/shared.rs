@@ -101,6 +101,12 @@ impl Words<'_> {
             FollowUpKey::Check(_, question) | FollowUpKey::ReplacedCheck { question, .. } => {
                 self.name_check(question)
             }
+            FollowUpKey::CheckRecord(id) => self
+                .workspace
+                .check_log(self.assessment.id)
+                .get(*id)
+                .map_or_default(|it| self.name_check(&it.question)),
+            FollowUpKey::Update(..) => tr!("report-update").to_owned(),
             FollowUpKey::Summary(_) => tr!("report-section-summary").to_owned(),
             FollowUpKey::Paragraph(_, dimension) => {
                 tr!("why-paragraph-on", title = labels::node_title(self.framework, dimension))
@@ -190,7 +196,12 @@ impl Words<'_> {
             FollowUpValue::Verdict(it) => with_note(it.status.into(), &it.response),
             FollowUpValue::Completion { figure } => labels::format_figure(figure.as_ref()?),
             FollowUpValue::Interval(it) => labels::review_interval(*it).to_owned(),
+            FollowUpValue::Finding(
+                FindingEntry::AcceptedUntil(day) | FindingEntry::Unchecked(day),
+            ) => labels::format_day(*day),
             FollowUpValue::Finding(FindingEntry::Record(_))
+            | FollowUpValue::CheckRecord(_)
+            | FollowUpValue::Update(_)
             | FollowUpValue::Check(_)
             | FollowUpValue::Estimate(_) => return None,
         })

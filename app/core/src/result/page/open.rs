@@ -192,6 +192,9 @@ impl OpenItem {
                 item.shelved = tr!("board-shelved", sum = sum);
             }
             tr!("board-accepted").clone_into(&mut item.due);
+            if finding.has_acceptance_ended(today) {
+                tr!("board-acceptance-ended").clone_into(&mut item.delay);
+            }
         }
         item
     }

@@ -11,7 +11,10 @@ use muster_core::{
         labels::{self, join_filled},
     },
 };
-use muster_model::content::{finding::FindingState, retrospect::Cause};
+use muster_model::{
+    content::{finding::FindingState, retrospect::Cause},
+    snapshot::findings::Shortfall,
+};
 use muster_scoring::answer::judgement::Severity;
 
 use super::{cite_figure, describe_level, is_part_of};
@@ -98,6 +101,7 @@ impl Subject<'_> {
     fn needs_row(&self) -> bool {
         let id = &self.value.id;
         self.severity().is_some()
+            || self.has_recovered()
             || !self.checks().is_empty()
             || !self.value.reason.is_empty()
             || self.brief.judgements.contains(id)
@@ -114,16 +118,23 @@ impl Subject<'_> {
 
     /// Returns the severity of its finding, which a person may have chosen, or else of its gap.
     fn severity(&self) -> Option<Severity> {
-        let of_gap = self.rating.and_then(|it| it.gap.as_ref()).map(|it| it.severity);
-        self.finding().map(|it| it.finding.severity).or(of_gap)
+        let rated = self.rating.and_then(|it| it.gap.as_ref());
+        let gap = if self.has_recovered() { self.remaining_gap() } else { rated };
+        self.finding().map(|it| it.finding.severity).or(gap.map(|it| it.severity))
     }
 
-    /// Returns the check that counts, and one that was made after the review, each with whether it
-    /// is that later one.
-    fn checks(&self) -> Vec<(&BriefCheck, bool)> {
-        let counted = self.brief.checks.iter().map(|it| (it, false));
-        let later = self.facts.later_checks.iter().map(|it| (it, true));
-        counted.chain(later).filter(|(it, _)| it.question == self.value.id).collect()
+    fn checks(&self) -> Vec<&BriefCheck> {
+        self.facts.checks.iter().filter(|it| it.question == self.value.id).collect()
+    }
+
+    /// Returns whether it was fixed or passed a check after it was rated.
+    fn has_recovered(&self) -> bool {
+        self.facts.page.as_ref().is_some_and(|it| it.recovered.contains(&self.value.id))
+    }
+
+    /// Returns its gap of today, unless a finding covers that.
+    fn remaining_gap(&self) -> Option<&Shortfall> {
+        self.facts.page.as_ref()?.gaps.all.iter().find(|it| it.question == self.value.id)
     }
 
     fn step_to_tier(&self) -> Option<&str> {
@@ -142,10 +153,13 @@ impl Subject<'_> {
             .with(LineStyle::Muted, value.remark);
         let mut reasons = DocumentCell::new(self.rating.map_or("", |it| &it.sentence))
             .with(LineStyle::Plain, labels::with_full_stop(&value.reason));
-        for (check, is_later) in self.checks() {
+        let checks = self.checks();
+        for check in &checks {
             let mut text = labels::with_full_stop(&check.describe());
-            if is_later {
+            if check.is_later {
                 text = tr!("reports-later-check", check = text, level = &check.level);
+            } else if checks.iter().any(|it| !it.is_later && it.level != check.level) {
+                text = tr!("reports-check-with-level", check = text, level = &check.level);
             }
             reasons = reasons
                 .with(LineStyle::Plain, text)
@@ -194,14 +208,12 @@ impl Subject<'_> {
             };
             return Some(format!("{state} · {}", name_finding(row)));
         }
-        let mut remaining = facts.page.iter().flat_map(|it| &it.gaps.all);
-        let remaining = remaining.find(|it| it.question == value.id);
+        let remaining = self.remaining_gap();
         let rated = rating.and_then(|it| it.gap.as_ref());
-        if remaining.is_none()
-            && rated.is_some()
-            && brief.finding_state(&value.id) == Some(FindingState::Fixed)
-        {
-            return Some(tr!("reports-fixed-later").to_owned());
+        let is_fixed = self.has_recovered()
+            || (rated.is_some() && brief.finding_state(&value.id) == Some(FindingState::Fixed));
+        if remaining.is_none() && is_fixed {
+            return rated.map(|_| tr!("reports-fixed-later").to_owned());
         }
         let framework = &facts.full_framework;
         let step = match remaining.or(rated) {

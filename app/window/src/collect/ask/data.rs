@@ -10,7 +10,6 @@ use muster_core::{
         participation,
     },
     plan::telling,
-    setup::relay_move::LeftBehind,
     text::{duration::Workload, i18n::tr, labels},
 };
 use muster_intake::{ask::describe_wrong_address, form::uses_form, status};
@@ -81,6 +80,8 @@ pub enum RequestMedium {
     Answers,
     /// A mail with the team's new relay.
     NewRelay,
+    /// A mail that asks for an update of Muster.
+    Update,
 }
 
 /// The part of a mail that the user asks for.
@@ -136,12 +137,12 @@ pub fn rows_to_tell(
     members.into_iter().map(to_row).collect()
 }
 
-/// Returns the members who still use an old relay.
-pub(super) fn rows_left_behind(
+/// Returns the rows of `members`, who have Muster and get the same mail.
+pub(super) fn rows_for_news(
     synced: &SyncedWorkspace,
     review: &Review,
     book: &RequestBook,
-    now: Timestamp,
+    members: Vec<MemberId>,
 ) -> Vec<AskRow> {
     let to_row = |member| AskRow {
         member: Some(member),
@@ -151,7 +152,7 @@ pub(super) fn rows_left_behind(
         has_muster: true,
         ..AskRow::default()
     };
-    LeftBehind::new(synced, now).members.into_iter().map(to_row).collect()
+    members.into_iter().map(to_row).collect()
 }
 
 /// Returns the facilitator who should get the user's answers in `review`.

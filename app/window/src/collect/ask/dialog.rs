@@ -89,6 +89,7 @@ impl AskDialog {
                 (tr!("ask-result-offer").trim_end_matches('…'), tr!("ask-result-about"))
             }
             RequestMedium::Answers => (tr!("delivery-email-title"), tr!("delivery-email-about")),
+            RequestMedium::Update => (tr!("versions-email"), tr!("ask-update-about")),
             RequestMedium::NewRelay => (tr!("state-move-email"), tr!("ask-relay-about")),
             RequestMedium::Status => (tr!("status-ask"), tr!("status-about")),
         };

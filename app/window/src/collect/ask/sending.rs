@@ -59,6 +59,7 @@ impl AskDialog {
             purpose: match (&self.form, self.medium) {
                 (Some(form), _) => AskPurpose::AnswersAt(form.link.clone()),
                 (None, RequestMedium::Thanks) => AskPurpose::Thanks,
+                (None, RequestMedium::Update) => AskPurpose::Update,
                 (None, RequestMedium::NewRelay) => AskPurpose::NewRelay,
                 (None, RequestMedium::Mails) => AskPurpose::AnswersByMail,
                 (None, RequestMedium::Sheets | RequestMedium::Status | RequestMedium::Answers) => {
@@ -211,7 +212,7 @@ impl AskDialog {
         event: fn(Letter) -> ContactEvent,
     ) {
         // A member's waiting mail is a request or the thanks, which this mail doesn't send.
-        if self.medium == RequestMedium::NewRelay {
+        if matches!(self.medium, RequestMedium::NewRelay | RequestMedium::Update) {
             return;
         }
         let Some(review) = cx.review() else { return };

@@ -123,9 +123,7 @@ impl AgreeCard {
             na_why_not: denied.then_some(tr!("agree-no-na")),
             recorded_agreements: recorded_agreements(workspace, review, framework, node),
             last_agreement: last_agreement(workspace, review, framework, node),
-            check: review
-                .check_of(question)
-                .map(|it| BriefCheck::new(workspace, framework, node, it)),
+            check: BriefCheck::counting(workspace, review, framework, node),
             comments: question_comments(workspace, review, question),
             chosen_levels,
             comparison,

@@ -2,14 +2,15 @@
 
 use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
-use muster_base::time::Date;
+use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
     import::file_kind::client_file_name,
     plan::sites::site_name,
+    result::version::{ReportStanding, report_day, usual_version},
     text::i18n::{self, Locale, tr},
 };
 use muster_formats::slide_template::SlideTemplate;
-use muster_model::snapshot::{Review, Workspace};
+use muster_model::snapshot::{Review, Workspace, reports::ReportVersion};
 use muster_report::{
     ReportFormat, ReportKind, ReportOptions,
     package::{self, EntryKey},
@@ -17,11 +18,9 @@ use muster_report::{
 };
 use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
-use muster_system::output_files::Overwrite;
+use muster_system::{local_time, output_files::Overwrite};
 
-/// Number of days after a review from which its files are updates, whose names don't replace the
-/// first ones.
-const UPDATE_DAYS: i64 = 14;
+use crate::page::PageContext;
 
 /// Options chosen by the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -38,8 +37,10 @@ pub struct ReportForm {
     pub uses_profile: bool,
     /// Language of the report; `None` for the language of the window.
     pub language: Option<Locale>,
-    /// Number of an earlier version of the review; `None` for the current one.
-    pub version: Option<usize>,
+    /// The review whose earlier report was chosen; `None` for the one shown.
+    pub review: Option<ReviewId>,
+    /// `None` for the usual one.
+    pub version: Option<ReportVersion>,
     /// The files of a package that the user has ticked or unticked.
     pub package_choices: BTreeMap<EntryKey, bool>,
 }
@@ -53,6 +54,7 @@ impl Default for ReportForm {
             slide_template: None,
             uses_profile: true,
             language: None,
+            review: None,
             version: None,
             package_choices: BTreeMap::new(),
         }
@@ -88,7 +90,7 @@ impl ReportForm {
         self.language.unwrap_or_else(i18n::current_locale)
     }
 
-    /// Returns the default name of the file. A page has today's plan, so it is named by the day.
+    /// Returns the default name of the file. It tells the signed report from each update.
     pub fn file_name(&self, workspace: &Workspace, review: &Review, today: Date) -> String {
         let kind = match self.kind {
             ReportKind::Report | ReportKind::ReportWithSites | ReportKind::Slides => {
@@ -99,26 +101,32 @@ impl ReportForm {
             ReportKind::Record => tr!("report-file-record"),
         };
         let site = site_name(workspace, review.assessment);
-        let version = if review.corrections.is_empty() {
+        let version = self.version.unwrap_or_else(|| usual_version(workspace, review, today));
+        let number = match version {
+            ReportVersion::Signed(n) => n,
+            ReportVersion::Update(_) | ReportVersion::Today | ReportVersion::RatingsAlone => {
+                review.version()
+            }
+        };
+        let standing = ReportStanding::new(workspace, review, version);
+        let number = if review.corrections.is_empty() || standing == ReportStanding::Update {
             String::new()
         } else {
-            tr!("report-file-version", n = self.version.unwrap_or(review.version()))
+            tr!("report-file-version", n = number)
         };
-        let when = if self.kind == ReportKind::Page {
-            today.to_string()
-        } else if !review.can_be_amended()
-            && today.days_since_epoch() - review.as_of.days_since_epoch() > UPDATE_DAYS
-        {
-            format!("{} {today}", review.title)
-        } else {
-            review.title.clone()
+        let day = report_day(workspace, review, version, today).to_string();
+        let [when, mark] = match standing {
+            ReportStanding::Signed => [review.title.clone(), tr!("report-file-signed").to_owned()],
+            ReportStanding::Update => [review.title.clone(), tr!("report-file-update", day = day)],
+            ReportStanding::Unsigned if self.kind == ReportKind::Page => [day, String::new()],
+            ReportStanding::Unsigned => [review.title.clone(), String::new()],
         };
         let extension = if self.kind == ReportKind::Package {
             package::EXTENSION
         } else {
             self.format.extension()
         };
-        client_file_name(&[&workspace.name, &site, kind, &when, &version], extension)
+        client_file_name(&[&workspace.name, &site, kind, &when, &number, &mark], extension)
     }
 }
 
@@ -146,6 +154,18 @@ impl PartialEq for ReportInput {
 }
 
 impl ReportInput {
+    /// Returns the input of a report about `review`; `None` while its framework is missing.
+    pub fn new<D>(cx: &PageContext<'_, D>, review: &Arc<Review>) -> Option<Self> {
+        let synced = cx.synced_workspace()?;
+        Some(Self {
+            workspace: Arc::clone(synced),
+            review: Arc::clone(review),
+            framework: Arc::clone(synced.workspace.framework_of(review)?),
+            data_dir: cx.state.data_dir.clone(),
+            today: local_time::local_day(cx.now),
+        })
+    }
+
     /// Returns the use case that saves the report of `form`. It still lacks its file, and the
     /// contents of a package.
     pub fn into_case(self, form: &ReportForm) -> ShareReport {

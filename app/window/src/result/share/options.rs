@@ -3,16 +3,10 @@
 use std::{path::Path, sync::Arc};
 
 use egui::Ui;
-use muster_core::text::{
-    i18n::{Locale, tr},
-    labels,
-};
+use muster_core::text::i18n::{Locale, tr};
 use muster_report::{ReportFormat, ReportKind, profile::ProfileFile, template};
 
-use super::{
-    ShareState,
-    data::{ReportForm, ReportInput},
-};
+use super::{ShareState, data::ReportForm};
 use crate::{
     files,
     theme::icon,
@@ -33,21 +27,6 @@ pub(super) fn ui(ui: &mut Ui, state: &mut ShareState, data_dir: Option<&Path>) {
         let uses_profile = &mut state.options.uses_profile;
         *uses_profile ^= field::tick(ui, tr!("settings-profile-use"), *uses_profile).is_some();
     }
-}
-
-/// Draws the choice among the versions of a corrected review.
-pub(super) fn draw_version_choice(ui: &mut Ui, options: &mut ReportForm, input: &ReportInput) {
-    let earlier = input.workspace.workspace.earlier_versions(&input.review);
-    if earlier.is_empty() {
-        return;
-    }
-    let name = |number: usize| labels::capitalize(&tr!("report-file-version", n = number));
-    let mut versions: Vec<_> = earlier.into_iter().map(|it| (Some(it), name(it))).collect();
-    versions.push((None, name(input.review.version())));
-    section(ui, tr!("correct-choose-version"), |ui| {
-        let choices = versions.iter().map(|(version, name)| (*version, name.as_str()));
-        picker::one_of(ui, tr!("correct-choose-version"), &mut options.version, choices);
-    });
 }
 
 fn draw_format_choice(ui: &mut Ui, options: &mut ReportForm) {

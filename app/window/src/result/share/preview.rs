@@ -3,8 +3,8 @@
 use std::fmt;
 
 use egui::{
-    Color32, ColorImage, Context, Image, Role, Sense, TextureHandle, TextureOptions, Ui,
-    WidgetInfo, vec2,
+    Color32, ColorImage, Context, Image, Role, ScrollArea, Sense, TextureHandle, TextureOptions,
+    Ui, WidgetInfo, vec2,
 };
 use muster_core::text::i18n::tr;
 use muster_report::{ReportFormat, ReportKind, profile::ProfileFile};
@@ -14,7 +14,7 @@ use crate::{
     page::memo::BackgroundMemo,
     task::case_advice,
     theme,
-    widgets::{Button, text},
+    widgets::{Button, dialog, text},
 };
 
 /// Height of an A4 page, relative to its width.
@@ -22,9 +22,12 @@ const A4: f32 = std::f32::consts::SQRT_2;
 /// Height of a slide, relative to its width.
 const SLIDE: f32 = 9.0 / 16.0;
 
+/// Width of the column beside the page.
+const MIN_COLUMN: f32 = 330.0;
+
 /// The picture, which is drawn again in the background when its inputs change.
 #[derive(Debug, Default)]
-pub(super) struct PagePreview {
+pub(in crate::result) struct PagePreview {
     picture: BackgroundMemo<(ReportInput, ReportForm, usize), Result<Picture, String>>,
     /// The kind of file that `index` refers to.
     kind: Option<ReportKind>,
@@ -45,13 +48,51 @@ impl fmt::Debug for Picture {
 }
 
 impl PagePreview {
+    /// Draws the page of `input` beside `content`, as the part of a dialog that gives way. A narrow
+    /// dialog has the page below.
+    pub(in crate::result) fn beside<R>(
+        &mut self,
+        ui: &mut Ui,
+        input: Option<&ReportInput>,
+        form: &ReportForm,
+        content: impl FnOnce(&mut Ui) -> R,
+    ) -> R {
+        let Some(input) = input else { return dialog::scrolled(ui, content) };
+        if ui.available_width() < 2.0 * MIN_COLUMN {
+            return dialog::scrolled(ui, |ui| {
+                let result = content(ui);
+                self.ui(ui, input, form);
+                result
+            });
+        }
+        dialog::flexible(ui, |ui, height| {
+            let area = |id| {
+                ScrollArea::vertical().id_salt(id).max_height(height).min_scrolled_height(height)
+            };
+            let width = ui.available_width() - MIN_COLUMN - theme::L;
+            let columns = ui.horizontal_top(|ui| {
+                ui.vertical(|ui| {
+                    ui.set_width(width);
+                    // The page fills the width, so that it can be read.
+                    area(0).show(ui, |ui| {
+                        ui.set_max_height(width * A4);
+                        self.ui(ui, input, form);
+                    });
+                });
+                ui.vertical(|ui| area(1).show(ui, content).inner).inner
+            });
+            columns.inner
+        })
+    }
+
     pub(super) fn ui(&mut self, ui: &mut Ui, input: &ReportInput, form: &ReportForm) {
         if self.kind.replace(form.kind) != Some(form.kind) {
             self.index = 0;
         }
         self.request_picture(ui.ctx(), input, form);
         let latest = self.picture.latest().filter(|((drawn, drawn_form, _), _)| {
-            drawn.review.id == input.review.id && drawn_form.kind == form.kind
+            drawn.review.id == input.review.id
+                && (drawn_form.kind, drawn_form.version) == (form.kind, form.version)
         });
         let picture = match latest.map(|(_, it)| it.as_ref().as_ref()).transpose() {
             Ok(picture) => picture,

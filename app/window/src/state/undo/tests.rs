@@ -8,7 +8,7 @@ use muster_base::{
 };
 use muster_model::{
     control::{ReviewState, op::Secrecy},
-    snapshot::{LaneAccess, LaneView, Review, ReviewContent},
+    snapshot::{LaneAccess, LaneView, Review, ReviewContent, reports::PastReports},
 };
 use muster_scoring::answer::{AnswerState, AnswerValue, AnswerVersion};
 
@@ -92,6 +92,7 @@ fn workspace(option: Option<&str>) -> Workspace {
         frameworks: BTreeMap::new(),
         assessments: BTreeMap::new(),
         erased_reviews: [].into(),
+        reports: PastReports::default(),
         settings: BTreeMap::new(),
         plans: BTreeMap::new(),
         reviews: BTreeMap::from([(REVIEW, Arc::new(review(option)))]),

@@ -157,7 +157,7 @@ impl<'a> DeviceTexts<'a> {
         let mut counted = BTreeSet::new();
         for heads in self.counted_heads().iter().filter(|it| self.lane.0.has_edits(it)) {
             let mut versions = vec![self.free_text(|_| true)];
-            // A text can claim a level that was submitted long ago, as 0.4.0 does for a changed
+            // A text can claim a level that was submitted long ago, as 0.4.0 did for a changed
             // note. It must not make the text that was submitted with this level look replaced.
             if self.review.is_pinned() {
                 let submitted = self.log_until_submission(heads);

@@ -34,6 +34,7 @@ fn equal_inputs_always_have_the_same_fingerprint() {
         targets_at_closing: None,
     };
     let inputs = FingerprintInputs {
+        review: review_id("r"),
         earlier: &crate::snapshot::rating::EarlierJudgement::default(),
         framework: FrameworkHash::from_bytes([1; 32]),
         lanes: [(member, vec![EditId::from_bytes([3; 32])])].into(),

@@ -348,7 +348,12 @@ fn an_earlier_version_is_the_one_that_was_shown_among_rival_finishes() {
     let fingerprint = |it: &Workspace| it.reviews[&review_id("r")].fingerprint.clone();
     let shown = fingerprint(&world.views("ben").snapshot(&has_every_key));
     let corrected = world.does("zr ana corrects r").views("ben").snapshot(&has_every_key);
-    let first = corrected.with_version(&corrected.reviews[&review_id("r")], 1).unwrap();
+    let first = corrected
+        .as_reported(
+            &corrected.reviews[&review_id("r")],
+            crate::snapshot::reports::ReportVersion::Signed(1),
+        )
+        .unwrap();
     assert_eq!(fingerprint(&first), shown);
     assert_eq!(first.sign_offs[&review_id("r")].progress(), SignOffProgress::Differing);
 }
