@@ -133,8 +133,8 @@ fn the_blue_buttons_lead_to_a_result_although_one_does_not_know_and_one_is_silen
     mara.sees("The side door never locks");
     mara.enter("Start a finding", "Doors are left unlocked");
     mara.click("Result");
-    mara.follow_blue(&["Finish review", "Sign and finish"]);
-    mara.sees("Choose owners");
+    mara.finish_without_owners();
+    mara.sees("Start the next review");
     mara.click("Share");
     assert_eq!(mara.tier(), "Strategic");
     let page = super::board::read_page(&mut mara);

@@ -105,8 +105,8 @@ fn review_again(mut mara: User) {
     mara.follow_blue(&["Agree on level 3"]);
     // The two who work in IT now differ.
     assert_eq!(mara.decide_all(4), 10);
-    mara.follow_blue(&["Finish review", "Sign and finish"]);
-    mara.sees("Choose owners");
+    mara.finish_without_owners();
+    mara.sees("Start the next review");
     mara.click("Share");
     let page = board::read_page(&mut mara);
     board::assert_says(

@@ -58,7 +58,7 @@ fn the_blue_buttons_bring_back_every_rating_that_a_late_answer_contradicts() {
     assert!(undecided >= rated, "{undecided} of {rated}");
     mara.follow_blue(&[&format!("Discuss {undecided} questions")]);
     mara.decide_all(1);
-    mara.follow_blue(&["Finish review", "Sign and finish"]);
+    mara.finish_without_owners();
     mara.sees("Start the next review");
 }
 

@@ -170,9 +170,14 @@ pub(super) fn asked_about_network(user: &User) -> Vec<String> {
     names
 }
 
+/// Follows the blue buttons from the result to the dialog that finishes the review.
+fn give_owners(mara: &mut User) {
+    mara.follow_blue(&["Choose owners", "Confirm owners and dates", "Finish review"]);
+}
+
 /// Follows the blue buttons from the signature to the dialog Share.
 fn tell_owners(mara: &mut User) {
-    mara.follow_blue(&["Choose owners", "Confirm owners and dates", "Tell everyone"]);
+    mara.follow_blue(&["Tell everyone"]);
     // One email is for those without Muster, and one for Ben.
     let emails = mara.send_emails(2);
     for action in mara.plan().actions().filter(|it| it.is_open()) {
@@ -187,7 +192,7 @@ fn tell_owners(mara: &mut User) {
 /// subjects are still gaps.
 fn finish_with_fixes(mara: &mut User) {
     assert_eq!(mara.plan().count_findings(), "7 open");
-    mara.follow_blue(&["Finish review"]);
+    give_owners(mara);
     mara.sees("Rated well enough now. Mark as fixed:");
     mara.follow_blue(&["Sign and finish"]);
     tell_owners(mara);
@@ -221,7 +226,8 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Remind: Ben");
     mara.click("Ask 5 people");
     let (mut mara, earlier) = collect(&team, mara, 2);
-    mara.follow_blue(&["Finish review", "Sign and finish"]);
+    give_owners(&mut mara);
+    mara.follow_blue(&["Sign and finish"]);
     tell_owners(&mut mara);
     let page = board::read_page(&mut mara);
     mara.click("Slides");

@@ -29,6 +29,7 @@ mod mistakes;
 mod more_questions;
 mod new_workspace;
 mod several_clients;
+mod signed_report;
 mod team;
 mod three_cities;
 mod three_months_later;

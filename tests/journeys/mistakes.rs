@@ -24,7 +24,7 @@ fn a_signed_review_is_corrected_taken_out_and_restored() {
     assert_eq!(mara.tier(), "Early-Stage");
     mara.click_each(&["Share", "Report", "Options", "Markdown"]);
     let report = mara.save("Save the report");
-    assert!(report.to_string_lossy().contains("-version-2."), "{}", report.display());
+    assert!(report.to_string_lossy().contains("-version-2-signed."), "{}", report.display());
     mara.click("Done");
     mara.click_each(&["Review menu", "Remove review", "Undo"]);
     mara.sees("The scale was misread");

@@ -67,7 +67,8 @@ fn the_blue_buttons_count_the_answers_to_questions_that_were_passed_on_in_discus
     assert!(!mara.read().contains("Too late to count"));
     mara.click("Discuss");
     mara.decide_all(2);
-    mara.follow_blue(&["Count the answers of Ben", "Finish review", "Sign and finish"]);
+    mara.follow_blue(&["Count the answers of Ben"]);
+    mara.finish_without_owners();
     mara.sees("Start the next review");
     assert_eq!(lane_of(&mara, "Ben").counted.len(), at_first + 2);
 }

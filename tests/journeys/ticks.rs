@@ -23,7 +23,7 @@ fn see_result(home: &Path) -> User {
     mara
 }
 
-fn sign_and_open_plan(home: &Path) -> User {
+pub(super) fn sign_and_open_plan(home: &Path) -> User {
     let mut mara = see_result(home);
     mara.click("Finish review");
     mara.give_names();
@@ -106,7 +106,7 @@ fn an_accepted_risk_is_undone_or_reopened() {
 }
 
 /// Records a test of the backups that finds the lowest level.
-fn add_failed_check(mara: &mut User) {
+pub(super) fn add_failed_check(mara: &mut User) {
     let framework = muster_core::setup::defaults::framework().unwrap();
     let question = framework.node(&"technology.backup".parse().unwrap()).unwrap();
     mara.click_each(&["Result", "More details…", "Checks", "Choose a question to check"]);
@@ -135,8 +135,8 @@ fn each_outcome_of_a_retest_is_undone() {
     mara.click("Plan");
     mara.window.set_size(egui::vec2(720.0, 720.0));
     mara.click(TICK);
-    assert!(click_and_undo(&mut mara, "Not retested yet").is_reported_done());
-    mara.click_each(&[TICK, "Not retested yet"]);
+    assert!(click_and_undo(&mut mara, "Not checked yet").is_reported_done());
+    mara.click_each(&[TICK, "Not checked yet"]);
     for (level, outcome, expected) in
         [(1, "Still open", ["Open", "Open"]), (3, "Fixed", ["Fixed", "Done"])]
     {

@@ -185,6 +185,13 @@ impl User {
         }
     }
 
+    /// Follows the blue button to the choice of owners, skips that, and signs.
+    pub(super) fn finish_without_owners(&mut self) {
+        self.follow_blue(&["Choose owners"]);
+        self.click("Finish review");
+        self.follow_blue(&["Sign and finish"]);
+    }
+
     /// Presses the blue button of Home's first card, whose name goes on with that of the site.
     pub(super) fn follow_home(&mut self, label: &str) {
         let beginning = format!("{label}: ");

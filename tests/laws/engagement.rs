@@ -240,7 +240,7 @@ fn third_review(nora: &mut Consultant) {
         nora,
         &[
             "September",
-            "on 26 June: Hiring is frozen",
+            "on 26 June, until 26 June 2029: Hiring is frozen",
             "£52,000 shelved",
             "16 months late",
             "2 of 6",

@@ -105,8 +105,10 @@ impl Files {
                 kind,
                 today,
                 language: Locale::English,
-                // The ledger has today's list.
-                version: (kind != ReportKind::Record).then_some(ReportVersion::Today),
+                // The ledger has today's list, even if nothing has changed since the signature.
+                version: (kind != ReportKind::Record
+                    && !workspace.is_overtaken(&workspace.reviews[&review]))
+                .then_some(ReportVersion::Today),
                 ..ReportOptions::default()
             };
             read_file(workspace, review, &options)

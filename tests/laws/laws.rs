@@ -413,7 +413,12 @@ fn no_one_is_told_what_no_one_said(now: &Round) {
             );
             continue;
         }
-        assert!(!ledger.is_imported && !ledger.has_failed_check(id), "law 5: {finding:?}");
+        // By law 16, a fault that a person has named doesn't take the words of another's check.
+        let is_about_check = finding.check.is_some() || !finding.id.as_str().starts_with("own");
+        assert!(
+            !(ledger.is_imported || is_about_check && ledger.has_failed_check(id)),
+            "law 5: {finding:?}"
+        );
         // Without a rating, a finding keeps the words that it was opened with.
         let Some(level) = now.level(id) else { continue };
         // So it does if only the lead's judgement says that the gap is closed.

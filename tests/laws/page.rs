@@ -246,12 +246,17 @@ fn dates_and_costs_are_those_entered(page: &BoardSummary, covered: &Covered<'_>)
         }
         if row.state == Some(FindingState::Accepted) {
             let day = covered.findings[row.finding.as_ref().unwrap()].changed_on;
+            let end = day.plus_months(12).unwrap();
+            let has_ended = end < today.day;
+            let [day, end] = [day, end].map(|it| format_near_day(it, today.day));
+            let time = if has_ended {
+                format!("The acceptance of {day} ended on {end}")
+            } else {
+                format!("Accepted on {day}, until {end}")
+            };
             assert_eq!(
-                row.action,
-                format!(
-                    "Accepted by management on {}: {ACCEPTANCE}",
-                    format_near_day(day, today.day)
-                ),
+                (&row.action, row.warning() == "acceptance ended"),
+                (&format!("{time}: {ACCEPTANCE}"), has_ended),
                 "law 4"
             );
         }

@@ -190,7 +190,7 @@ impl Series {
         list::home_has_the_same_figures(&workspace, &covered);
     }
 
-    /// Saves the files of any one review, which may be corrected first.
+    /// Saves the files of any one review, which may be corrected first, and those with today's list.
     fn check_files(&mut self, rounds: &mut [Round]) {
         let round = &mut rounds[self.rng.below(rounds.len())];
         let is_corrected = !round.ledger.is_imported && self.rng.once_in(2);
@@ -198,10 +198,17 @@ impl Series {
             *round = self.correct_review(round);
         }
         let workspace = self.snapshot();
-        let covered = Covered::new(&self.ledger, round);
-        let files = Files::new(&workspace, round.review, self.ledger.day);
-        files.have_the_same_figures(&page::check_page(&workspace, round, &covered), &covered);
+        page::check_page(&workspace, round, &Covered::new(&self.ledger, round));
+        let mut files = Files::new(&workspace, round.review, self.ledger.day);
         files.name_a_correction(is_corrected.then_some(correction::REASON));
+
+        // Only the last review has today's list. `record` holds that the others print as signed.
+        let (chosen, last) = (round.review, &rounds[rounds.len() - 1]);
+        if chosen != last.review {
+            files = Files::new(&workspace, last.review, self.ledger.day);
+        }
+        let covered = Covered::new(&self.ledger, last);
+        files.have_the_same_figures(&page::check_page(&workspace, last, &covered), &covered);
     }
 
     /// Takes an import out, or adds a workbook that belongs between two reviews.

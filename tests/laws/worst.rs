@@ -1,10 +1,10 @@
 //! Law 11: the worst is on the page.
 
-use muster_base::ids::NodeId;
+use muster_base::ids::{Name, NodeId};
 use muster_core::result::page::BoardSummary;
 use muster_model::content::finding::FindingState;
 
-use crate::ledger::{Ledger, Round, Weakness};
+use crate::ledger::{Finding, Ledger, Round, Weakness};
 
 /// Number of the worst gaps that each review proposes.
 pub(crate) const WORST: usize = 5;
@@ -52,7 +52,15 @@ pub(crate) fn proposals_are_the_failures_and_the_worst_gaps(today: &Ledger, rate
             closing.round >= then.round
                 && closing.check.as_ref() == today.latest_checks.get(question).map(|it| &it.value)
         });
-        assert!(!was_turned_down && count_unfixed(today, question) == 1, "law 10: {proposal:?}");
+        // A failed check joins only an open finding that nobody has worded.
+        let covers_it = |(other, it): (&Name, &Finding)| {
+            let is_joined = it.state.is_open() && !other.as_str().starts_with("own");
+            other != id
+                && it.questions.contains(question)
+                && it.state != FindingState::Fixed
+                && (is_joined || !weak.has_failed_check())
+        };
+        assert!(!was_turned_down && !today.listed().iter().any(covers_it), "law 10: {proposal:?}");
         if today.findings.contains_key(id) {
             continue;
         }

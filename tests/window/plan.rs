@@ -516,7 +516,7 @@ fn a_respondent_can_read_but_not_change_the_plan() {
     let (mut window, fake_node) = open_page(test_review.node_state());
     assert!(shows(
         &window,
-        "Only facilitators and owners can edit the plan; an action's owner can set its status"
+        "Only facilitators edit the plan; you can tick your own actions, and comment on a date or cost"
     ));
     open_details(&mut window, "Rehearse the alarm");
     press_key(&mut window, egui::Key::N);

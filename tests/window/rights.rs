@@ -88,7 +88,7 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
             "Only facilitators and owners can record agreed answers"
         }
         (Screen::Plan, Member(Respondent | Observer)) => {
-            "Only facilitators and owners can edit the plan; an action's owner can set its status"
+            "Only facilitators edit the plan; you can tick your own actions, and comment on a date or cost"
         }
         (Screen::Collect, Removed) => "This device is no longer in the organisation",
         (Screen::NewReview | Screen::Answer | Screen::Discuss | Screen::Plan, Removed) => {

@@ -201,17 +201,14 @@ impl ReportFacts {
 impl ReportFacts {
     /// Returns “Update of …”, if it is one.
     pub(super) fn name_update(&self) -> Option<String> {
-        (self.standing == ReportStanding::Update)
-            .then(|| tr!("report-update-of", day = labels::format_day(self.plan.day)))
+        self.name_version().filter(|_| self.standing == ReportStanding::Update)
     }
 
     /// Returns its day with what was done on it; `None` unless it is an update, or all have signed
     /// it.
     pub(super) fn name_version(&self) -> Option<String> {
-        let is_signed = self.standing == ReportStanding::Signed && self.sign_off.complete;
-        self.name_update().or_else(|| {
-            is_signed.then(|| tr!("report-signed-on", day = labels::format_day(self.plan.day)))
-        })
+        let is_final = self.standing == ReportStanding::Update || self.sign_off.complete;
+        self.standing.describe(self.plan.day).filter(|_| is_final)
     }
 
     /// Takes out the list of participants and their quoted words, for a report that goes out with

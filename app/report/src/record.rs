@@ -23,7 +23,6 @@ use muster_core::{
     text::{i18n::tr, labels, promise},
 };
 use muster_core::{plan::WithdrawnFinding, result::version::describe_update};
-use muster_model::content::check::CheckState;
 use muster_model::snapshot::LaneView;
 use muster_scoring::framework::Framework;
 use serde::Serialize;
@@ -116,7 +115,7 @@ impl RecordFacts {
         let log = workspace.check_log(plan.assessment);
         let others = log.all().filter_map(|it| BriefCheck::of_record(workspace, framework, it));
         let is_cited = |other: &BriefCheck| {
-            other.state != CheckState::Withdrawn && checks.iter().any(|it| it.id == other.id)
+            checks.iter().any(|it| it.id == other.id && it.stored == other.stored)
         };
         let other_checks = others.filter(|it| !is_cited(it)).collect();
         let mut recorded = recorded_review(source);

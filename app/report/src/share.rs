@@ -247,20 +247,15 @@ impl UseCase for ShareReport {
             missing: self.package.as_ref().map(|it| paths(&it.missing)),
             content: bytes,
         };
-        let mut details = Vec::from_iter(match &facts.files {
-            Some(files) => Some(tr!("package-saved", n = files.len())),
-            None if self.options.kind == ReportKind::Page => None,
-            None => Some(tr!("report-whole", counts = counts.to_string())),
-        });
-        details.extend(version.and_then(|(standing, day)| match standing {
-            ReportStanding::Unsigned => None,
-            ReportStanding::Signed => {
-                Some(tr!("report-saved-signed", day = labels::format_day(day)))
-            }
-            ReportStanding::Update => {
-                Some(tr!("report-saved-update", day = labels::format_day(day)))
-            }
-        }));
+        let contents = match &facts.files {
+            Some(files) => tr!("package-saved", n = files.len()),
+            None if self.options.kind == ReportKind::Page => String::new(),
+            None => tr!("report-whole", counts = counts.to_string()),
+        };
+        let version =
+            version.map_or_default(|(standing, day)| standing.describe(day).unwrap_or_default());
+        let mut details = vec![labels::join_filled(&[&version, &contents], " · ")];
+        details.retain(|it| !it.is_empty());
         let missing = facts.missing.as_ref().filter(|it| !it.is_empty());
         let missing = missing.map(|it| tr!("package-lacks", n = it.len(), files = it.join(", ")));
         if has_template {

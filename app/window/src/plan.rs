@@ -276,7 +276,6 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
         && rows.shown.review.can_be_amended()
         && Button::secondary(tr!("results-finish-review")).ignores_enter().ui(ui).clicked()
     {
-        rows.cx.push_effect(Effect::Go(Screen::Result));
         rows.cx.route(Route::Step(NextStep::Finish));
     }
     let style = if *step == NextStep::GiveOwners { Button::primary } else { Button::secondary };

@@ -164,8 +164,12 @@ board-acceptance-ended = Akzeptanz abgelaufen
 board-withdrawn = Seit der Freigabe zurückgenommen
 board-lowered = Seit der Freigabe herabgestuft
 board-critical-withdrawn = { $n ->
-    [one] 1 kritische Feststellung wurde zurückgenommen
+    [one] Eine kritische Feststellung wurde zurückgenommen
    *[other] { $n } kritische Feststellungen wurden zurückgenommen
 }
 board-ratings-signed-by = Bewertung am { $day } freigegeben von { $names }
 board-list-unsigned = Feststellungen und Plan sind aktualisiert und nicht freigegeben
+board-critical-ended = { $n ->
+    [one] Ein kritisches Risiko ist
+   *[other] { $n } kritische Risiken sind
+} nicht mehr akzeptiert

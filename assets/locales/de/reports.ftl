@@ -222,3 +222,4 @@ reports-occasion-update = Aktualisierung vom { $day } zum Bewertungsbericht vom 
 reports-ratings-signed-by = Bewertung freigegeben von
 reports-check-with-level = { $check } Festgestellter Reifegrad: { $level }.
 reports-check-retests = Nachprüfung von
+reports-check-withdrawn = Nach dem Durchgang zurückgenommen: { $check }

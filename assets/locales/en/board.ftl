@@ -161,8 +161,12 @@ board-acceptance-ended = acceptance ended
 board-withdrawn = Withdrawn since signing
 board-lowered = Severity lowered since signing
 board-critical-withdrawn = { $n ->
-    [one] 1 critical finding was withdrawn
+    [one] One critical finding was withdrawn
    *[other] { $n } critical findings were withdrawn
 }
 board-ratings-signed-by = Ratings signed by { $names } on { $day }
 board-list-unsigned = Findings and plan are updated, and not signed
+board-critical-ended = { $n ->
+    [one] One critical risk is
+   *[other] { $n } critical risks are
+} no longer accepted

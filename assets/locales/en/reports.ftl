@@ -219,3 +219,4 @@ reports-occasion-update = Update of { $day } to the assessment report of { $sign
 reports-ratings-signed-by = Ratings signed by
 reports-check-with-level = { $check } Level found: { $level }.
 reports-check-retests = Retest of
+reports-check-withdrawn = Withdrawn after the review: { $check }

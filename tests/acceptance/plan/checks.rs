@@ -70,6 +70,45 @@ fn the_same_day_and_words_or_an_id_correct_a_check_and_keep_its_files() {
     let [only] = standing(&ana).try_into().unwrap();
     assert_eq!(json!([only["seen"], only["evidence"]]), json!(["A slip.", ["restore.log"]]));
     assert_eq!(rating(&ana, BACKUP), 2);
+    ana.ok(&[
+        "check",
+        "T5",
+        "--id",
+        &id_of(&ana, "A slip."),
+        "--date",
+        "2026-01-11",
+        "--without",
+        "restore.log",
+    ]);
+    let [only] = standing(&ana).try_into().unwrap();
+    assert_eq!(
+        json!([only["seen"], only["date"], only["evidence"]]),
+        json!(["A slip.", "2026-01-11", []])
+    );
+}
+
+#[test]
+fn an_update_says_what_a_retest_has_lowered_and_which_check_was_withdrawn() {
+    let (_folder, ana) = review_answered(&[]);
+    ana.ok(&["check", "T5", "1", "--tested", RECORDS]);
+    ana.ok(&["check", "T9", "1", "--tested", "The door was open."]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&[
+        "finding",
+        "edit",
+        "T5",
+        "--state",
+        "open",
+        "--retest",
+        "2",
+        "--seen",
+        "Half came back.",
+    ]);
+    ana.ok(&["check", "T9", "--clear"]);
+    assert_says(
+        &export(&ana, "md", &[]),
+        &["Backup and restore (high, was critical)", "Withdrawn after the review: Tested by"],
+    );
 }
 
 #[test]
@@ -129,7 +168,7 @@ fn each_finding_keeps_its_own_checks_files_and_retests() {
     ];
     ana.ok(&[&["finding", "edit", "2", "--state", "open"], &retest[..]].concat());
     let update = export(&ana, "md", &[]);
-    assert_says(&update, &["All 23 doors were shut"]);
+    assert_says(&update, &["“Strangers can walk in”: All 23 doors were shut"]);
     let keys = sheet(&update, "Drug keys");
     assert_says(&keys, &["The code is on the safe", "14 April 2026", "key-safe.jpg"]);
     assert!(!keys.contains("doors") && !keys.contains("laundry"), "{keys}");

@@ -76,7 +76,7 @@ fn a_signed_finding_is_withdrawn_with_a_reason_up_to_the_next_signature() {
         ["Withdrawn since signing", "cannot be restored (critical): We tested the wrong server"];
     for text in deliverables(&ana, &[]) {
         assert_says(&text, &said);
-        assert_says(&text, &["1 critical finding was withdrawn"]);
+        assert_says(&text, &["One critical finding was withdrawn"]);
     }
     assert_says(&ana.ok(&["finding", "list"]), &said);
     next_review(&ana, "H2");

@@ -231,20 +231,23 @@ impl Consultant {
             FindingEntry::Consequence(harm.to_owned()),
             FindingEntry::Severity(severity),
         ];
+        let id = self.find_row(question).map_or(id, |it| it.finding.id);
         self.commit(&ChangeFinding { review: self.review().id, id, entries });
     }
 
+    fn find_row(&self, question: &str) -> Option<PlanFinding> {
+        let id = self.question(question);
+        self.view().findings.into_iter().find(|it| it.finding.questions.first() == Some(&id))
+    }
+
     pub(super) fn finding(&self, question: &str) -> PlanFinding {
-        self.view()
-            .findings
-            .into_iter()
-            .find(|it| it.finding.id == self.question(question))
-            .unwrap()
+        self.find_row(question).unwrap()
     }
 
     #[track_caller]
     pub(super) fn settle(&mut self, question: &str, state: FindingState, reason: &str) {
-        let intent = SetFindingState::new(self.review().id, self.question(question), state);
+        let intent =
+            SetFindingState::new(self.review().id, self.finding(question).finding.id, state);
         self.commit(&SetFindingState { reason: reason.to_owned(), ..intent });
     }
 
@@ -276,7 +279,7 @@ impl Consultant {
     }
 
     fn list_references<'a>(&self, rows: impl Iterator<Item = &'a PlanFinding>) -> String {
-        let questions = rows.map(|it| self.world.framework.node(&it.finding.id).unwrap());
+        let questions = rows.map(|it| self.world.framework.node(&it.finding.questions[0]).unwrap());
         let mut references: Vec<_> = questions.map(|it| it.reference.as_str()).collect();
         references.sort_unstable();
         references.join(" ")

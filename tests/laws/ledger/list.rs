@@ -101,7 +101,12 @@ impl Ledger {
             let closing = Closing { round, day: self.day, check };
             // A fix doesn't undo the removal of another finding about the same question.
             let is_removed = self.closings.get(question).is_some_and(|it| it.round > round);
-            if !is_removed {
+            // Nor does it turn down the proposal that a failed check has made beside it.
+            let has_other = self
+                .proposals
+                .iter()
+                .any(|(other, it)| other != id && it.questions.contains(question));
+            if !is_removed && !has_other {
                 self.closings.insert(question.clone(), closing);
             }
         }

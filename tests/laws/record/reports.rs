@@ -10,11 +10,13 @@ use muster_core::{
 };
 use muster_model::{
     content::finding::FindingState,
+    control::ReviewState,
     plan::RecordUpdate,
-    review::FinishReview,
+    review::{FinishReview, Reveal},
     snapshot::{Workspace, reports::ReportVersion},
 };
 use muster_report::{ReportKind, ReportOptions};
+use serde_json::json;
 
 use super::{LEAD, Team};
 use crate::files::read_file;
@@ -64,6 +66,10 @@ fn count_corrections(workspace: &Workspace) -> usize {
 impl Team {
     /// Lets the lead sign what she sees, whatever the deputy has done meanwhile.
     pub(super) fn finish(&mut self) {
+        let review = self.view(LEAD).1;
+        if review.state == ReviewState::Open {
+            self.attempt(LEAD, &Reveal { review: review.id }).unwrap();
+        }
         let (workspace, review) = self.view(LEAD);
         let today = self.now.date();
         let seen = page_of(&workspace, review.id, ReportVersion::Today, today);
@@ -73,7 +79,7 @@ impl Team {
         let version = ReportVersion::Signed(review.version());
         assert_eq!(version::usual_version(&workspace, &review, today), version);
         let page = page_of(&workspace, review.id, version, today);
-        assert_eq!(page, seen, "law 15: it isn't the page that she saw");
+        assert_eq!(json!(page), json!(seen), "law 15: it isn't the page that she saw");
         self.signed = list.iter().map(|it| (it.id.clone(), it.severity)).collect();
         let files = print(&workspace, review.id, None, today);
         assert!(files.iter().all(|it| !it.contains("Update of")), "law 15: {files:?}");
@@ -159,8 +165,9 @@ impl Team {
         for row in &plan.findings {
             let signed =
                 self.signed.get(&row.finding.id).copied().filter(|it| *it > row.finding.severity);
-            let is_lowered =
-                row.listed.has_own_severity && row.finding.state != FindingState::Fixed;
+            let is_retested = row.listed.checks.iter().any(|it| !it.stands());
+            let is_lowered = (row.listed.has_own_severity || is_retested)
+                && row.finding.state != FindingState::Fixed;
             assert_eq!(row.signed_severity, signed.filter(|_| is_lowered), "law 9");
         }
     }

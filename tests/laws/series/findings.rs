@@ -237,8 +237,20 @@ impl Series {
         self.ledger.below_check.remove(question);
         self.ledger.seen.entry(question.clone()).or_default().push(check.seen.clone());
         let Check { level, method, seen, date, .. } = check;
-        let log = self.snapshot().check_log(self.assessment);
-        let relation = CheckRelation::Retest(log.standing(question).map(|it| it.id).collect());
+        let workspace = self.snapshot();
+        let list = workspace.findings(&workspace.reviews[&review]);
+        let standing: std::collections::BTreeSet<_> =
+            list.checks.standing(question).map(|it| it.id).collect();
+        // A retest takes the proposal of the check before it.
+        for id in &standing {
+            if let Some(retested) =
+                list.finding_of_check(*id).filter(|it| it.is_proposed && it.change.is_none())
+            {
+                self.ledger.proposals.insert(retested.id.clone(), self.new_finding(retested));
+                self.ledger.take_proposal(&retested.id);
+            }
+        }
+        let relation = CheckRelation::Retest(standing);
         RecordCheck {
             method,
             relation,

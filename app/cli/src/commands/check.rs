@@ -38,6 +38,7 @@ use crate::{
 /// If the question has a check already, add --retest or --also. The same day and words correct your
 /// own check.
 #[derive(Debug, clap::Args)]
+#[command(group = clap::ArgGroup::new("content").args(["level", "id"]).multiple(true))]
 #[command(
     after_help = "Examples:\n  muster check T5 2 --tested \"The restore took two days.\"\n  muster check T5 4 --tested \"It took an hour.\" --retest"
 )]
@@ -54,22 +55,25 @@ pub(crate) struct Args {
     #[arg(long, value_name = "TEXT", group = "method", requires = "level")]
     document: Option<String>,
     /// Check date [default: today]
-    #[arg(long, value_name = "DAY", value_parser = arguments::parse_day, requires = "level")]
+    #[arg(long, value_name = "DAY", value_parser = arguments::parse_day, requires = "content")]
     date: Option<Date>,
     /// File of up to 25 MiB to attach, which all members can open; can be repeated
-    #[arg(long, value_name = "FILE", requires = "level")]
+    #[arg(long, value_name = "FILE", requires = "content")]
     file: Vec<PathBuf>,
+    /// Take the file with this name out of the check; can be repeated
+    #[arg(long, value_name = "NAME", requires = "id")]
+    without: Vec<String>,
     /// It examines the same thing as the earlier check; name that if there are several
     #[arg(long, value_name = "ID,…", num_args = 0..=1, value_delimiter = ',', group = "relation", requires = "level")]
     retest: Option<Vec<String>>,
     /// It examines something else, so the earlier checks still count
     #[arg(long, group = "relation", requires = "level")]
     also: bool,
-    /// The check to correct, or to withdraw
+    /// The check to correct or withdraw; what you leave out stays as it is
     #[arg(long, value_name = "ID", group = "relation", requires = "question")]
     id: Option<String>,
     /// Withdraw the check; what it retested counts again
-    #[arg(long, requires = "question", conflicts_with = "level")]
+    #[arg(long, requires = "question", conflicts_with_all = ["level", "date", "file", "without"])]
     clear: bool,
 }
 
@@ -91,8 +95,11 @@ pub(super) async fn run(
         };
         let withdrawal = check.map(|it| WithdrawCheck { review: context.review.id, id: it.id });
         session.commit(workspace, &Vec::from_iter(withdrawal), UserConsent::Missing).await?;
-    } else if let Some(level) = &args.level {
-        session.commit(workspace, &stored.to_intent(&args, level)?, UserConsent::Missing).await?;
+    } else if let Some(check) = stored.to_intent(&args)? {
+        session.commit(workspace, &check, UserConsent::Missing).await?;
+        if !context.review.can_be_amended() {
+            out.line(tr!("agree-check-next-review"))?;
+        }
     }
     print_checks(&session.context()?, Some(question), out)
 }
@@ -105,18 +112,42 @@ struct StoredChecks<'a> {
 }
 
 impl<'a> StoredChecks<'a> {
-    fn to_intent(&self, args: &Args, level: &str) -> Result<RecordCheck, Failure> {
+    /// Returns the check that `args` record or correct, if any.
+    fn to_intent(&self, args: &Args) -> Result<Option<RecordCheck>, Failure> {
         let Self { context, question, log } = *self;
+        let review = context.review.id;
         let corrected = args.id.as_ref().map(|it| self.find(it)).transpose()?;
-        let seen = args.tested.as_ref().or(args.document.as_ref()).cloned().unwrap_or_default();
-        let date =
-            args.date.or(corrected.map(|it| it.check.date)).unwrap_or_else(local_time::today);
-        let level = find::level(&context.framework, question, level)?.id.clone();
-        let mut check = RecordCheck {
-            method: if args.tested.is_some() { CheckMethod::Tested } else { CheckMethod::Document },
-            files: files::read_check_files(&args.file)?,
-            ..RecordCheck::new(context.review.id, question.id.clone(), level, seen, date)
+        let mut check = match (&args.level, corrected) {
+            (Some(level), _) => {
+                let level = find::level(&context.framework, question, level)?.id.clone();
+                let seen =
+                    args.tested.as_ref().or(args.document.as_ref()).cloned().unwrap_or_default();
+                let date = corrected.map_or_else(local_time::today, |it| it.check.date);
+                RecordCheck {
+                    method: if args.tested.is_some() {
+                        CheckMethod::Tested
+                    } else {
+                        CheckMethod::Document
+                    },
+                    ..RecordCheck::new(review, question.id.clone(), level, seen, date)
+                }
+            }
+            (None, Some(stored)) => RecordCheck::correction(review, stored),
+            (None, None) => return Ok(None),
         };
+        check.date = args.date.unwrap_or(check.date);
+        check.files = files::read_check_files(&args.file)?;
+        for name in &args.without {
+            let mut evidence = corrected.into_iter().flat_map(|it| &it.check.evidence);
+            let piece = evidence.find(|it| it.file_ref().is_some_and(|file| file.name == *name));
+            let unknown = || {
+                Failure::usage(
+                    format!("The check has no file “{name}”"),
+                    format!("`muster check {}` lists them", self.name()),
+                )
+            };
+            check.removed.push(piece.ok_or_else(unknown)?.clone());
+        }
         check.relation = match (corrected, args.retest.as_deref()) {
             (Some(it), _) => CheckRelation::Correction(it.id),
             (None, Some([])) => {
@@ -145,7 +176,7 @@ impl<'a> StoredChecks<'a> {
             }
             (None, None) => CheckRelation::Unstated,
         };
-        Ok(check)
+        Ok(Some(check))
     }
 
     fn name(&self) -> String {
@@ -227,11 +258,6 @@ fn print_checks(
         _ => {}
     }
     if let Some(question) = only {
-        let is_later =
-            |check: &BriefCheck| review.earlier.log.find(&question.id, &check.stored).is_none();
-        if checks.iter().any(is_later) && !review.can_be_amended() {
-            out.line(tr!("agree-check-next-review"))?;
-        }
         for PlanFinding { finding, .. } in context.plan_view().findings_in(FindingState::Open) {
             if finding.questions.contains(&question.id) {
                 out.line(format!("Open finding {}", finding.heading()))?;

@@ -15,7 +15,7 @@ use muster_core::{
     },
     text::labels,
 };
-use muster_model::control::ReviewState;
+use muster_model::{control::ReviewState, rights::Permission};
 use muster_system::local_time;
 use serde::Serialize;
 
@@ -23,6 +23,7 @@ use crate::{
     arguments::find,
     output::{CliOutput, failure::Failure},
     session::CliSession,
+    shared::plan::describe_recovered,
 };
 
 /// See the result: tier, scores and open findings
@@ -139,6 +140,10 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
         .concat(),
     };
     text::print_screen(&context, &output, out)?;
+    // Afterwards, a tick would turn the signed report into an update.
+    if workspace.may(Permission::CloseReview(review.id)).is_ok() && review.can_be_amended() {
+        describe_recovered(&context.plan_view()).into_iter().try_for_each(|it| out.note(it))?;
+    }
     if args.explain {
         text::print_explanation(&context, &brief, out)?;
     }

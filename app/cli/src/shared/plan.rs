@@ -186,6 +186,17 @@ fn read_owner(
     Ok(owner)
 }
 
+/// Returns a line for each open finding that its rating no longer supports.
+pub(crate) fn describe_recovered(view: &PlanView) -> Vec<String> {
+    let describe = |PlanFinding { finding, .. }: &PlanFinding| {
+        format!(
+            "“{}” is rated well enough now. If it is fixed: `muster finding edit {} --state fixed`",
+            finding.title, finding.number
+        )
+    };
+    view.recovered().map(describe).collect()
+}
+
 pub(crate) fn print_finding(group: &PlanFinding, out: &mut CliOutput) -> Result<(), Failure> {
     let finding = &group.finding;
     let origin = if finding.is_proposed { "proposed" } else { "" };

@@ -168,14 +168,26 @@ pub fn cited_checks(workspace: &Workspace, review: &Review) -> Vec<BriefCheck> {
             (it.stands() && counting.is_some())
                 || (it.place == CheckPlace::during(review.id) && !it.is_withdrawn())
         });
-        let own: Vec<_> = own.filter_map(describe).collect();
-        cited.extend(counting.filter(|it| !own.contains(it)).into_iter().chain(own));
-        let later = present.of_question(&question.id).iter().filter(|check| {
+        let mut own: Vec<_> = own.filter_map(describe).collect();
+        let counting = counting.filter(|it| !own.contains(it));
+        own.splice(..0, counting);
+        let all = present.of_question(&question.id);
+        // The rating still rests on a check that was withdrawn after it was signed.
+        for check in &mut own {
+            if all.iter().any(|it| it.is_withdrawn() && it.id.short() == check.id) {
+                check.state = CheckState::Withdrawn;
+            }
+        }
+        let later = all.iter().filter(|check| {
+            let is_corrected = own.iter().any(|it| it.id == check.id.short());
             !check.is_withdrawn()
-                && workspace.ordinal_of(check.place.review) >= Some(review.ordinal)
+                && (is_corrected
+                    || workspace.ordinal_of(check.place.review) >= Some(review.ordinal))
                 && known.iter().all(|it| it.check != check.check)
         });
-        cited.extend(later.filter_map(describe).map(|it| BriefCheck { is_later: true, ..it }));
+        let later: Vec<_> =
+            later.filter_map(describe).map(|it| BriefCheck { is_later: true, ..it }).collect();
+        cited.extend(own.into_iter().chain(later));
     }
     cited
 }

@@ -35,7 +35,7 @@ pub struct PlanFinding {
     /// Whether its work was reported done, and no facilitator has reacted yet.
     #[serde(skip)]
     pub awaits_check: bool,
-    /// The severity that was last signed, if a person has lowered it since.
+    /// The severity that was last signed, if a person or a retest has lowered it since.
     pub signed_severity: Option<Severity>,
 }
 

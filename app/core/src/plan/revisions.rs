@@ -38,13 +38,13 @@ impl WithdrawnFinding {
 }
 
 impl PlanFinding {
-    /// Says what its severity was, if a person has lowered it since the last signature.
+    /// Says what its severity was, if it was lowered since the last signature.
     pub fn describe_lowering(&self) -> Option<String> {
         Some(tr!("board-was", value = labels::severity(self.signed_severity?).to_lowercase()))
     }
 }
 
-/// Notes the signed severity in those of `rows` that a person has lowered, and returns the
+/// Notes the signed severity in those of `rows` that a person or a retest has lowered, and returns the
 /// withdrawn findings of `list`.
 pub(super) fn compare_with_signed(
     workspace: &Workspace,
@@ -53,7 +53,10 @@ pub(super) fn compare_with_signed(
     rows: &mut [PlanFinding],
 ) -> Vec<WithdrawnFinding> {
     let mut weighed: Vec<_> = rows.iter_mut().collect();
-    weighed.retain(|it| it.listed.has_own_severity && it.finding.state != FindingState::Fixed);
+    weighed.retain(|row| {
+        let is_retested = row.listed.checks.iter().any(|it| !it.stands());
+        (row.listed.has_own_severity || is_retested) && row.finding.state != FindingState::Fixed
+    });
     // Reading the signed list takes as long as the plan itself.
     if weighed.is_empty() && list.deleted.is_empty() {
         return Vec::new();

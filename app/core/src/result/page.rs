@@ -91,7 +91,7 @@ pub struct BoardSummary {
     pub gaps: FurtherGaps,
     /// The findings of the last signed report that were deleted since, with the reason.
     pub withdrawn: PageList,
-    /// Those whose severity a person has lowered since.
+    /// Those whose severity a person or a retest has lowered since.
     pub lowered: PageList,
     /// The subjects that were fixed or passed a check after they were rated. Advice on their rating
     /// is out of date.
@@ -237,7 +237,7 @@ impl BoardSummary {
         let written_on = workspace.written_summary(review).map(|it| it.day);
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
         let judged_on = local_time::judged_on(review);
-        let rated_in = (!review.can_be_amended() && is_in_later_month(today, judged_on))
+        let rated_in = (!source.is_first_report() && is_in_later_month(today, judged_on))
             .then(|| format_month(judged_on, today));
         let gaps = FurtherGaps::new(&source);
         let recovered = source.find_recovered();
@@ -367,6 +367,17 @@ impl PageSource<'_> {
         self.findings.iter().copied().filter(|it| it.state.is_open())
     }
 
+    fn version(&self) -> Option<ReportVersion> {
+        self.workspace.reports.shown.as_ref().map(|it| it.version)
+    }
+
+    /// Returns whether it is the first page about its ratings, before or after it is signed. That
+    /// one states them in the present tense.
+    fn is_first_report(&self) -> bool {
+        self.version() == Some(ReportVersion::Signed(1))
+            || (self.review.can_be_amended() && self.review.corrections.is_empty())
+    }
+
     /// Names the previous review by its month, or by its title if this one has the same month.
     fn previous_name(&self) -> String {
         let [.., before, _] = self.brief.trend.as_slice() else { return String::new() };
@@ -377,12 +388,7 @@ impl PageSource<'_> {
 
     fn count_open(&self, gaps: &FurtherGaps) -> String {
         let critical = self.open_findings().filter(|it| it.severity == Severity::Critical).count();
-        let has_no_list = self
-            .workspace
-            .reports
-            .shown
-            .as_ref()
-            .is_some_and(|it| it.version == ReportVersion::RatingsAlone);
+        let has_no_list = self.version() == Some(ReportVersion::RatingsAlone);
         let is_unrated = !self.brief.has_result() || self.review.rates_groups() || has_no_list;
         let open = match (critical, self.open_findings().count()) {
             (_, 0) if is_unrated => String::new(),
@@ -391,16 +397,20 @@ impl PageSource<'_> {
             (0, n) => tr!("board-n-open", n = n),
             (n, _) => tr!("board-n-critical", n = n),
         };
-        let accepted = self.plan.findings_in(FindingState::Accepted);
-        let status = match accepted.filter(|it| it.finding.severity == Severity::Critical).count() {
+        let accepted = self.plan.findings_in(FindingState::Accepted).map(|it| &it.finding);
+        let (ended, accepted): (Vec<_>, Vec<_>) = accepted
+            .filter(|it| it.severity == Severity::Critical)
+            .partition(|it| it.has_acceptance_ended(self.plan.day));
+        let status = match accepted.len() {
             0 => open,
             n if critical > 0 => tr!("board-critical-also-accepted", open = open, n = n),
             n => join_filled(&[&open, &tr!("board-critical-accepted", n = n)], ". "),
         };
-        match self.plan.withdrawn.iter().filter(|it| it.severity == Severity::Critical).count() {
-            0 => status,
-            n => join_filled(&[&status, &tr!("board-critical-withdrawn", n = n)], ". "),
-        }
+        let withdrawn =
+            self.plan.withdrawn.iter().filter(|it| it.severity == Severity::Critical).count();
+        let ended = (!ended.is_empty()).then(|| tr!("board-critical-ended", n = ended.len()));
+        let withdrawn = (withdrawn > 0).then(|| tr!("board-critical-withdrawn", n = withdrawn));
+        join_filled(&[&status, &ended.unwrap_or_default(), &withdrawn.unwrap_or_default()], ". ")
     }
 
     fn find_recovered(&self) -> BTreeSet<NodeId> {
@@ -585,7 +595,11 @@ impl PageSource<'_> {
                     row.listed.is_improved_by(framework, level) && is_gap(framework, finding, level)
                 },
             );
+            // Another finding may have the subject as its title.
+            let is_named = !is_only && !row.listed.title.is_empty();
             let text = match (seen, subject) {
+                (Some(seen), _) if is_named => format!("{quoted}: {seen}"),
+                (None, _) if is_named => quoted,
                 // The subject is still a gap, and the words of its retest describe what remains.
                 (_, Some(subject)) if has_climbed => tr!("board-fixed-step", title = subject),
                 // “It asks for a code now” doesn't say what was fixed.

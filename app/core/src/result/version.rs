@@ -37,6 +37,15 @@ impl ReportStanding {
             ReportVersion::Today | ReportVersion::RatingsAlone => Self::Unsigned,
         }
     }
+
+    /// Names a report of `day`; `None` if nothing in it is signed.
+    pub fn describe(self, day: Date) -> Option<String> {
+        match self {
+            Self::Unsigned => None,
+            Self::Signed => Some(tr!("report-signed-on", day = labels::format_day(day))),
+            Self::Update => Some(tr!("report-update-of", day = labels::format_day(day))),
+        }
+    }
 }
 
 /// Returns the day on which the present version of `review` was signed, if it was.

@@ -43,7 +43,10 @@ pub fn as_offered_on(step: &NextStep, screen: Screen) -> Option<NextStep> {
         (NextStep::Decide { .. }, Screen::Collect)
         | (NextStep::GiveOwners | NextStep::OwnActions(_), Screen::Plan)
         | (NextStep::ViewResult, Screen::Result | Screen::Plan) => None,
-        (NextStep::Share, Screen::Plan) | (_, Screen::Result) => Some(step.clone()),
+        // The plan comes last before Finish, whose dialog shows the result.
+        (NextStep::Share | NextStep::Finish, Screen::Plan) | (_, Screen::Result) => {
+            Some(step.clone())
+        }
         // Nobody should sign or share a result that they haven't seen.
         (NextStep::Finish | NextStep::Sign | NextStep::Share, _) => Some(NextStep::ViewResult),
         _ => Some(step.clone()),

@@ -75,7 +75,10 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
             cx.effects.extend([Effect::ShowQuestion(Some(question)), Effect::Go(page)]);
         }
         NextStep::Discuss(_) => go(cx, Screen::Discuss),
-        NextStep::Finish => result::begin_finishing(&mut cx.for_result()),
+        NextStep::Finish => {
+            cx.push_effect(Effect::Go(Screen::Result));
+            result::begin_finishing(&mut cx.for_result());
+        }
         NextStep::Sign => result::sign_off::begin_signing(&mut cx.for_result()),
         NextStep::GiveOwners | NextStep::OwnActions(_) => go(cx, Screen::Plan),
         NextStep::Tell => cx.route(Route::Thank),

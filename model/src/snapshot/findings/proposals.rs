@@ -163,7 +163,10 @@ impl FindingList<'_> {
 
         // Each failed check is a cause of its own, and stands for the rating that it gives.
         let log = Arc::clone(&self.checks);
-        let failed = log.all().filter(|it| it.stands() && self.has_failed(it));
+        // An earlier check of a question that is now left out is none.
+        let failed = log
+            .all()
+            .filter(|it| it.stands() && self.has_failed(it) && self.falls_short(&it.question));
         let mut causes: Vec<(Shortfall, Option<&LoggedCheck>)> = failed
             .filter_map(|it| Some((self.check_shortfalls.get(&it.id)?.clone(), Some(it))))
             .collect();

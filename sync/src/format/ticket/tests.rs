@@ -38,7 +38,7 @@ fn check_parsed(text: &str, expect: &Expect) {
 fn the_text_format_of_a_ticket_is_stable() {
     let text = format!("{}\n{}\n", ticket(), ticket().invite_id());
     expect![[r"
-        muster4eadqobyha4dqobyha4dqobyha4dqobyha4dqobyha4dqobyha4dqocijbeeqscijbeeqscijbeeqscibambqgaydambqgaydambqgaydambqgaydambqgaydambqgaydambqeagavaarjbbzah7iaaaaaaaaaaaaaaaaaaaaaaayioiaaaaadafa6hblcnaaaaaaaabpfmck6
+        muster5eadqobyha4dqobyha4dqobyha4dqobyha4dqobyha4dqobyha4dqocijbeeqscijbeeqscijbeeqscibambqgaydambqgaydambqgaydambqgaydambqgaydambqgaydambqeagavaarjbbzah7iaaaaaaaaaaaaaaaaaaaaaaayioiaaaaadafa6hblcnaaaaaaaabpfmck6
         1e1f7874bc9a28caa514f8063cf56be08df3e7ff3251b7aa7631fd8cc551b001
     "]].assert_eq(&text);
     assert_eq!(ticket().to_string().parse(), Ok(ticket()));
@@ -84,7 +84,7 @@ fn text_other_than_a_ticket_is_identified() {
     check_parsed("muster", &expect!["Damaged"]);
     check_parsed("muster3", &expect!["Damaged"]);
     check_parsed("muster3ééé", &expect!["Damaged"]);
-    check_parsed("muster5abc", &expect!["OtherFormat(Newer)"]);
+    check_parsed("muster6abc", &expect!["OtherFormat(Newer)"]);
     check_parsed("muster2abc", &expect!["OtherFormat(Older)"]);
     check_parsed(&"a".repeat(Ticket::MAX_TEXT + 1), &expect!["TooLong"]);
 }

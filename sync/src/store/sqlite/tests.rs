@@ -115,7 +115,7 @@ fn the_file_format_is_stable() {
         sql.join("\n"),
     );
     expect![[r"
-        4d535452 8 wal synchronous=2 page=4096
+        4d535452 9 wal synchronous=2 page=4096
         CREATE TABLE copy ( row INTEGER PRIMARY KEY, id BLOB NOT NULL, mark BLOB, record BLOB NOT NULL ) STRICT
         CREATE TABLE envelope ( row INTEGER PRIMARY KEY, id BLOB NOT NULL UNIQUE, mark BLOB, record BLOB NOT NULL ) STRICT
         CREATE TABLE note ( key TEXT PRIMARY KEY, value BLOB NOT NULL ) STRICT, WITHOUT ROWID
@@ -241,10 +241,10 @@ fn a_foreign_database_is_rejected_with_a_clear_message() {
     let (_, written) = envelopes(&[10]);
     temp.open().append_envelopes(&written).unwrap();
     let db = Connection::open(temp.log()).unwrap();
-    db.pragma_update(None, "user_version", 9).unwrap();
+    db.pragma_update(None, "user_version", 10).unwrap();
     assert_open_fails(
         &temp.log(),
-        &expect!["the log was made by another version of Muster (format 9)"],
+        &expect!["the log was made by another version of Muster (format 10)"],
     );
     db.pragma_update(None, "application_id", 7).unwrap();
     assert_open_fails(&temp.log(), &expect!["the file is not a Muster log"]);

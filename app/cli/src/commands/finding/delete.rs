@@ -1,5 +1,6 @@
 //! `muster finding delete`.
 
+use muster_core::plan::PlanFinding;
 use muster_model::findings::DeleteFinding;
 use serde_json::json;
 
@@ -29,7 +30,7 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let finding = context.find_finding(&args.finding)?.finding;
+    let PlanFinding { finding, actions, .. } = context.find_finding(&args.finding)?;
     let intent = DeleteFinding {
         review: context.review.id,
         id: finding.id,
@@ -43,6 +44,16 @@ pub(super) async fn run(
     out.line(format!("Deleted the finding “{}”", finding.title))?;
     if view.withdrawn.iter().any(|it| it.id == intent.id) {
         out.line("The signed report keeps it. Updates list it as withdrawn, with your reason.")?;
+        if !finding.questions.is_empty() {
+            out.line("If its rating was wrong too, use `muster review correct`.")?;
+        }
+    }
+    for action in actions.iter().filter(|it| it.is_open()) {
+        out.line(format!(
+            "“{}” stays in the plan: `muster action edit {} --status dropped` ends it.",
+            action.title,
+            action.id.short()
+        ))?;
     }
     out.json(json!({ "deleted": intent.id }))
 }

@@ -83,6 +83,18 @@ async fn remove_member(
     } else {
         format!("{name} is removed")
     })?;
+    let work = workspace
+        .latest_assessments()
+        .into_iter()
+        .filter_map(|it| workspace.plans.get(&it.id))
+        .flat_map(|it| it.work());
+    for action in work.filter(|it| !is_me && !it.is_closed() && it.is_assigned_to(Some(id))) {
+        out.note(format!(
+            "“{}” needs a new owner: `muster action edit {} --owner NAME`",
+            action.title,
+            action.id.short()
+        ))?;
+    }
     if !is_me && !member.guest && member.removed.is_none() {
         note_folder_access(&synced, name, out)?;
     }

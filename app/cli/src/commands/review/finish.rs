@@ -2,7 +2,6 @@
 
 use muster_core::{
     brief::describe_headline,
-    plan::PlanFinding,
     text::{i18n::tr, labels},
 };
 use muster_model::{
@@ -15,6 +14,7 @@ use crate::{
     arguments::UserConsent,
     output::{CliOutput, failure::Failure, notes::note_older_devices},
     session::{CliSession, confirm_cautions, prepare},
+    shared::plan,
 };
 
 /// Sign the result and finish the review
@@ -81,12 +81,7 @@ pub(super) async fn run(
     }
     let title = labels::review_title(workspace, review);
     out.line(format!("{title} is signed and finished. Fingerprint: {}", review.fingerprint))?;
-    for PlanFinding { finding, .. } in finished.plan_view().recovered() {
-        out.line(format!(
-            "“{}” is rated well enough now. If it is fixed: `muster finding edit {} --state fixed`",
-            finding.title, finding.number
-        ))?;
-    }
+    out.lines(plan::describe_recovered(&finished.plan_view()))?;
     out.json(json!({ "review": review.id, "fingerprint": review.fingerprint }))
 }
 

@@ -65,8 +65,8 @@ pub struct OpenItem {
     pub due: String,
     /// Says by how long the action is late or overdue.
     pub delay: String,
-    /// Says for how long a finding without a plan has been open, or that it is new since the last
-    /// review.
+    /// Says for how long a finding without a plan has been open, that it is new since the last
+    /// review, or that the acceptance of its risk has ended.
     pub age: String,
     /// Cost of all its actions that weren't dropped.
     pub cost: String,
@@ -193,7 +193,7 @@ impl OpenItem {
             }
             tr!("board-accepted").clone_into(&mut item.due);
             if finding.has_acceptance_ended(today) {
-                tr!("board-acceptance-ended").clone_into(&mut item.delay);
+                tr!("board-acceptance-ended").clone_into(&mut item.age);
             }
         }
         item

@@ -12,7 +12,7 @@ use muster_core::{
     },
 };
 use muster_model::{
-    content::{finding::FindingState, retrospect::Cause},
+    content::{check::CheckState, finding::FindingState, retrospect::Cause},
     snapshot::findings::Shortfall,
 };
 use muster_scoring::answer::judgement::Severity;
@@ -156,7 +156,9 @@ impl Subject<'_> {
         let checks = self.checks();
         for check in &checks {
             let mut text = labels::with_full_stop(&check.describe());
-            if check.is_later {
+            if check.state == CheckState::Withdrawn {
+                text = tr!("reports-check-withdrawn", check = text);
+            } else if check.is_later {
                 text = tr!("reports-later-check", check = text, level = &check.level);
             } else if checks.iter().any(|it| !it.is_later && it.level != check.level) {
                 text = tr!("reports-check-with-level", check = text, level = &check.level);
