@@ -70,6 +70,7 @@ fn a_second_check_is_saved_only_once_she_has_said_whether_it_is_a_retest() {
     let mut mara = sign_and_open_plan(home.path());
     add_failed_check(&mut mara);
     mara.click_each(&["Result", "More details…", "Checks", "Check again"]);
+    mara.sees("Something else");
     board::assert_says(&mara.read(), &["Retest of", "The tape was empty", "Something else"]);
     mara.type_into("What you saw", "The payroll came back");
     mara.choose_level(4);

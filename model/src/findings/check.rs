@@ -214,7 +214,7 @@ impl RecordCheck {
             it.is_proposed
                 && it.change.is_none()
                 && corrected.is_none()
-                && !record.retests.is_empty()
+                && it.checks.iter().any(|own| record.retests.contains(&own.id))
         });
         let stored = owner.filter(|it| !it.is_proposed || it.change.is_some()).or(taken);
         record.finding = finding.or(stored.map(|it| &it.id)).cloned().or(record.finding);

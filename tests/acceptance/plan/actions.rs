@@ -114,8 +114,9 @@ fn the_owner_of_an_action_reports_its_progress() {
     let comment = |text: &str| CommentOnAction { assessment, action, text: text.to_owned() };
     assert!(ben.prepare(&comment(" ")).is_err());
     ben.commit(&comment("in March"));
+    let before = actions(ben);
     check_planning_is_refused(ben, id);
-    assert_eq!(actions(ben), actions(ana), "nothing changed");
+    assert_eq!(actions(ben), before, "nothing changed");
 
     for status in ["in-progress", "done"] {
         ben.ok(&["--offline", "action", "edit", id, "--status", status]);

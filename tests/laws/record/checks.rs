@@ -25,6 +25,8 @@ pub(super) struct NotedCheck {
     words: String,
     retests: BTreeSet<CheckId>,
     is_withdrawn: bool,
+    /// Whether a finding was fixed with it.
+    is_fix: bool,
     /// The stored finding under which it was last seen.
     finding: Option<Name>,
 }
@@ -57,6 +59,7 @@ impl Team {
         let about: Vec<_> =
             list.findings.iter().filter(|it| it.questions.first() == Some(&question)).collect();
         let mut retests = BTreeSet::new();
+        let mut is_fix = false;
         match (self.rng.below(6), other, own, self.rng.one_of(&about)) {
             (0, Some(id), Some(index), _) => {
                 self.attempt(who, &WithdrawCheck { review: review.id, id }).unwrap();
@@ -89,6 +92,7 @@ impl Team {
                     self.attempt(who, &tick(FindingState::Open)).unwrap();
                     self.note("still open");
                 } else {
+                    is_fix = true;
                     self.note("fix");
                 }
                 let (workspace, review) = self.view(who);
@@ -115,6 +119,7 @@ impl Team {
             words,
             retests,
             is_withdrawn: false,
+            is_fix,
             finding: None,
         });
     }
@@ -173,12 +178,10 @@ impl Team {
                     "law 16: {row:?} borrows {check:?}"
                 );
             }
-            // The gap that a fix has left becomes a new finding, and takes its check along.
-            let earlier = check
-                .finding
-                .as_ref()
-                .and_then(|it| rows.get(it))
-                .filter(|it| it.state != FindingState::Fixed);
+            // If the retest that fixed a finding still found a gap, the next review makes that gap a
+            // finding, and the retest is then its check.
+            let earlier =
+                check.finding.as_ref().and_then(|it| rows.get(it)).filter(|_| !check.is_fix);
             assert!(
                 earlier.is_none_or(|it| owner.is_some_and(|now| now.id == it.id)),
                 "law 16: {check:?} has moved"

@@ -234,7 +234,7 @@ fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Optio
         NextStep::GiveOwners => run(
             "action add TITLE --finding NUMBER --owner NAME",
             if context.review.can_be_amended() {
-                "gives a finding an owner; `muster review finish` signs the plan as it is"
+                "gives an owner to one of `muster finding list`; `muster review finish` signs the plan as it is"
             } else {
                 "gives a finding an owner; `muster report FILE.pdf` writes the board summary without"
             },

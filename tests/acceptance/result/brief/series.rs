@@ -85,8 +85,10 @@ fn a_discarded_correction_leaves_the_next_review_as_it_was() {
     let run =
         |review: &str, args: &[&str]| ana.ok(&[&["--offline", "--review", review], args].concat());
     let next_review = || {
-        let commands: [&[&str]; 3] = [&["check", "T5"], &["check", "L2"], &["finding", "list"]];
-        commands.map(|it| run("H2", it)).concat() + &ana.targets().to_string()
+        let checks = ana.json(&["--offline", "--review", "H2", "check"])["checks"].take();
+        // The retest takes the proposal, and findings are no part of a correction.
+        let findings = run("H2", &["finding", "list"]).replace(" · proposed", "");
+        format!("{checks}{findings}{}", ana.targets())
     };
     let before = next_review();
     assert_says(&before, &["The restore was slow", "The gate is open"]);
