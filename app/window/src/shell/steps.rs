@@ -75,10 +75,7 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
             cx.effects.extend([Effect::ShowQuestion(Some(question)), Effect::Go(page)]);
         }
         NextStep::Discuss(_) => go(cx, Screen::Discuss),
-        NextStep::Finish => {
-            cx.push_effect(Effect::Go(Screen::Result));
-            result::begin_finishing(&mut cx.for_result());
-        }
+        NextStep::Finish => begin_finishing(cx),
         NextStep::Sign => result::sign_off::begin_signing(&mut cx.for_result()),
         NextStep::GiveOwners | NextStep::OwnActions(_) => go(cx, Screen::Plan),
         NextStep::Tell => cx.route(Route::Thank),
@@ -86,4 +83,10 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
         NextStep::Share => cx.route(Route::Share),
         NextStep::ViewResult => go(cx, Screen::Result),
     }
+}
+
+/// Opens Finish from any page. The dialog belongs to Result.
+fn begin_finishing(cx: &mut ShellContext<'_>) {
+    cx.push_effect(Effect::Go(Screen::Result));
+    result::begin_finishing(&mut cx.for_result());
 }
