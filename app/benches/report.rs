@@ -266,6 +266,7 @@ pub(crate) fn workspace(framework: &Arc<Framework>, people: u16) -> Workspace {
         sign_offs: BTreeMap::new(),
         marks: BTreeMap::new(),
         names_over_time: BTreeMap::new(),
+        news: muster_model::snapshot::news::DeviceNews::default(),
     }
 }
 

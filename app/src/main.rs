@@ -43,5 +43,6 @@ fn main() -> ExitCode {
     if muster_pdf::is_typesetter() {
         return muster_pdf::main();
     }
+    muster_system::decrypted_copies::remove_abandoned();
     muster_cli::main(std::env::args_os(), &DesktopWindow)
 }

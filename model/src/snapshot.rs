@@ -25,6 +25,7 @@ pub mod last_answers;
 mod lead_judgement;
 pub mod marked_devices;
 pub mod naming;
+pub mod news;
 pub mod participation;
 pub mod progress;
 pub mod rating;
@@ -64,6 +65,7 @@ use serde::{Deserialize, Serialize};
 use self::{
     compatibility::Compatibility,
     decisions::PastAgreement,
+    news::DeviceNews,
     reports::PastReports,
     signed_result::Recalculation,
     signing::SignOff,
@@ -132,6 +134,7 @@ pub struct Workspace {
     pub expired: Vec<ExpiredChanges>,
     /// Reason why this device is no longer a member's: revoked, removed, or left.
     pub device_exit: Option<DeviceExit>,
+    pub news: DeviceNews,
 }
 
 /// Changes of this device's member in one review or dossier that don't count any more: a device was

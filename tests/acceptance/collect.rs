@@ -3,9 +3,11 @@
 mod amendments;
 mod blind;
 mod corrections;
-mod delivery;
-mod drafts;
+pub(crate) mod delivery;
+pub(crate) mod drafts;
 mod emails;
 pub(crate) mod evidence;
 mod mistakes;
+mod other_computer;
+mod promises;
 mod question_sets;

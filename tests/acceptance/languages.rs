@@ -385,7 +385,7 @@ fn the_guides_name_only_labels_of_the_window() {
             messages.values().filter(|it| it.args.is_empty()).map(|it| it.text.as_str()).collect();
         let mut paths = Vec::new();
         find_files(&root().join("assets/guides").join(language), "md", &mut paths);
-        assert_eq!(paths.len(), 8, "{language}");
+        assert_eq!(paths.len(), 9, "{language}");
         for path in paths {
             let text = fs::read_to_string(&path).unwrap();
             // The guides print labels in bold.

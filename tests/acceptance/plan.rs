@@ -4,6 +4,7 @@ mod actions;
 mod checks;
 mod findings;
 mod follow_up;
+mod news;
 mod owners;
 mod planning;
 mod rival_edits;

@@ -5,6 +5,7 @@ mod crash;
 mod formats;
 mod interrupted_start;
 mod queued_commands;
+mod recovery;
 pub(crate) mod restore;
 mod retention;
 mod unfinished_steps;

@@ -34,22 +34,38 @@ fn the_tick_counts_only_with_the_consent_and_settings_change_it() {
     }
 }
 
-/// Mara skips the recovery code, and leaves the question about background sync open. Returns Ben's
+/// Mara leaves the question about background sync open. Returns Ben's
 /// invitation.
 fn invite_without_background(team: &Team) -> String {
     let mut mara = add_ben(team);
-    mara.click("Not now");
+    mara.print_code();
     mara.copy("Copy: Ben")
 }
 
 #[test]
-fn a_skipped_recovery_code_is_offered_until_it_is_printed() {
+fn an_invitation_waits_for_the_recovery_code_even_after_a_restart() {
+    let team = Team::online();
+    let mut mara = add_ben(&team);
+    mara.sees("Print");
+    assert!(!mara.read().contains("Copy: Ben") && !mara.read().contains("Not now"));
+    drop(mara);
+    team.start("Mara").print_code();
+}
+
+#[test]
+fn a_user_who_agreed_to_a_month_is_asked_again() {
     let team = Team::online();
     invite_without_background(&team);
     let mut mara = team.start("Mara");
-    mara.click("Show the code");
-    mara.print_code();
-    mara.wait("the end of the reminder", |it| !crate::shows(it, "Show the code"));
+    mara.click("Keep syncing");
+    mara.wait("the answer", |it| !crate::shows(it, "Keep syncing"));
+    let data_dir = mara.data_dir();
+    drop(mara);
+    std::fs::remove_file(data_dir.join("background.lasting")).unwrap();
+    let mut mara = team.start("Mara");
+    mara.sees("until you turn it off");
+    mara.click("Keep syncing");
+    mara.wait("the lasting consent", |_| data_dir.join("background.lasting").exists());
 }
 
 #[test]

@@ -19,7 +19,6 @@ use muster_base::ids::DeviceId;
 use muster_sync::{
     format::address::NetworkMode,
     node::{
-        clock,
         command::NodeOptions,
         state::{NodeState, SyncedWorkspace},
     },
@@ -111,7 +110,7 @@ impl Laptops {
 
     fn start_background(&mut self, data_dir: &Path) {
         let background = BackgroundSync::new(data_dir, self.systems[data_dir].clone());
-        if background.duty(clock::now()) != Duty::Serve {
+        if background.duty() != Duty::Serve {
             return background.retire().unwrap();
         }
         let options = NodeOptions {

@@ -9,8 +9,7 @@ use crate::safety::shown_code;
 fn back_up(user: &mut User, stick: &Path) -> String {
     user.click("Status: Set up a backup");
     user.wait("the recovery code", |it| shown_code(it).is_some());
-    let code = shown_code(&user.window).unwrap();
-    user.click("I have the code");
+    let code = user.print_code();
     user.choose_folder("Choose a backup folder", stick);
     user.sees("stick");
     user.click("Start backup");

@@ -77,7 +77,8 @@ fn a_second_check_is_saved_only_once_she_has_said_whether_it_is_a_retest() {
     mara.choose_file("Attach a file", &log);
     mara.sees("payroll.log");
     assert_ne!(mara.blue_button().as_deref(), Some("Save check"));
-    mara.click_each(&["Something else", "Save check"]);
+    mara.click("Something else: The earlier check still stands, and the lower one counts");
+    mara.click("Save check");
     mara.sees("Lowest check");
     let plan = mara.plan();
     let log = mara.workspace().check_log(plan.assessment);

@@ -108,7 +108,7 @@ fn send_is_the_last_thing_that_anyone_does_in_both_reviews() {
     sign(&team, Some(2), "Early-Stage");
 
     team.shut_down_for(183);
-    assert_eq!(team.work_a_day(), 0);
+    assert_eq!(team.work_a_day(), 3);
     let mut mara = team.start("Mara");
     mara.follow_home("Start the next review");
     mara.follow_blue(&["Ask 2 people"]);

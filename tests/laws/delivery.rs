@@ -5,7 +5,10 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use muster_base::time::Timestamp;
 use muster_core::{
-    collect::delivery::describe_delivery,
+    collect::{
+        delivery::{EmailOffer, describe_delivery},
+        waiting_work::WorkStatus,
+    },
     next_step::{
         Situation,
         notification::{Notification, NotificationReason},
@@ -25,7 +28,7 @@ use muster_sync::{
     },
     node::state::{
         JoinStatus, SyncState, SyncedWorkspace,
-        delivery::{Delivery, DeliveryStage},
+        delivery::{Delivery, DeliveryStage, WaitingWork},
     },
     store::KeyProtection,
     transport::net::{RelayProblem, RelayStatus},
@@ -153,8 +156,12 @@ fn nothing_is_promised_to_a_member_who_has_not_agreed_to_the_teams_new_relay() {
     ben.sync.mode = NetworkMode::Relay;
     ben.sync.relay_status = RelayStatus::Connected;
     ben.sync.switches.direct = Some(DirectSync::PublicRelays);
-    ben.sync.switches.relay_move =
-        Some(RelayMove { at: world.next_time(), from: Vec::new(), earlier_invites: [].into() });
+    ben.sync.switches.relay_move = Some(RelayMove {
+        at: world.next_time(),
+        from: Vec::new(),
+        earlier_invites: [].into(),
+        new_token: None,
+    });
     for consent in [None, Some(Consent::Given)] {
         ben.sync.switches.relay_consent = consent;
         let status = describe_delivery(&ben, &review, BackgroundState::On, world.next_time());
@@ -180,5 +187,40 @@ fn an_ordinary_review_has_one_notification_for_each_person() {
     let key = |synced| {
         Notification::all(Situation { synced, background: BackgroundState::On, now: due })[0].key()
     };
-    assert_eq!(key(&waiting), key(&complete), "she is told once");
+    assert_ne!(key(&waiting), key(&complete), "a latecomer's answers are news after the due date");
+}
+
+#[test]
+fn other_work_is_promised_only_with_a_route_and_taken_back_once() {
+    let mut world = open_review();
+    send_bens_answers(&mut world);
+    world.sync_all();
+    let since = world.next_time();
+    for seed in 0..100 {
+        let mut rng = SeededRng::new(seed);
+        let mut ben = snapshot(&mut world, "Ben");
+        let facilitator = ben.workspace.members.values().find(|it| it.name == "Ana").unwrap().id;
+        let delivery = Delivery { facilitator, stage: DeliveryStage::Saved };
+        ben.sync.waiting_work = Some(WaitingWork { since, changes: 1, delivery });
+        ben.sync.mode = NetworkMode::Public;
+        let mut background = BackgroundState::On;
+        let mut keys = BTreeSet::new();
+        for hours in (0..100).step_by(5) {
+            disturb(&mut rng, &mut ben.sync, &mut background);
+            let now = since.plus_millis(hours * HOUR_MILLIS);
+            let sync = &ben.sync;
+            let is_hopeless = sync.mode == NetworkMode::Off
+                || sync.relay_status.problem().is_some()
+                || sync.network_problem.is_some()
+                || background != BackgroundState::On
+                || sync.safety.key == KeyProtection::Passphrase
+                || hours >= 48;
+            let status = WorkStatus::of(&ben, background, now).unwrap();
+            assert_eq!(status.email == EmailOffer::Needed, is_hopeless, "seed {seed}: {sync:?}");
+            let due = Notification::all(Situation { synced: &ben, background, now });
+            assert_eq!(due.len(), usize::from(hours >= 48), "seed {seed}, after {hours} hours");
+            keys.extend(due.iter().map(Notification::key));
+        }
+        assert_eq!(keys.len(), 1, "seed {seed}");
+    }
 }

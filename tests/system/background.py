@@ -1,8 +1,10 @@
-"""Three cities through two reviews, and two laptops that are never awake together. No two windows are open together, and
+"""Three cities through two reviews, a year in which only notifications open a window, and two laptops that are never awake
+together. No two windows are open together, and
 laptops restart through their login entries.
 
 The windows are operated by the names of their controls, as with a screen reader. tests/system/background runs this.
 """
+import datetime
 import glob
 import json
 import os
@@ -25,6 +27,7 @@ BEGAN = time.monotonic()
 QUESTIONS = 46
 QUIET = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
 day = 0
+expected = []
 
 
 def say(text):
@@ -110,12 +113,13 @@ class Laptop:
         self.home = PLACE / name
         self.login_entry = self.home / ".config/autostart/Muster.desktop"
         self.home.mkdir()
+        self.clock_error = 0
 
     def start(self, command, **options):
         variables = [
             f"HOME={self.home}", f"PATH={PROGRAM.parent}:{os.environ['PATH']}", "MUSTER_LANGUAGE=en",
             f"LD_PRELOAD={glob.glob('/usr/lib/*/faketime/libfaketimeMT.so.1')[0]}",
-            f"FAKETIME=+{day}d", "FAKETIME_DONT_FAKE_MONOTONIC=1", "NO_FAKE_STAT=1",
+            f"FAKETIME={day + self.clock_error:+}d", "FAKETIME_DONT_FAKE_MONOTONIC=1", "NO_FAKE_STAT=1",
         ]
         unset = ["-u", "XDG_DATA_HOME", "-u", "MUSTER_DATA_DIR"]
         return subprocess.Popen(["ip", "netns", "exec", self.namespace, "env", *unset, *variables, *command], **options)
@@ -124,6 +128,13 @@ class Laptop:
         """Runs a command that can't sync, and returns its output."""
         command = self.start([PROGRAM, "--offline", *arguments], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
         return command.communicate()[0]
+
+    def run(self, *arguments):
+        """Runs a command that has to succeed, and returns all that it printed."""
+        command = self.start([PROGRAM, *arguments], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        said = command.communicate()[0]
+        assert command.returncode == 0, (arguments, said)
+        return said
 
     def processes(self):
         return [int(it) for it in subprocess.check_output(["ip", "netns", "pids", self.namespace]).split()]
@@ -352,6 +363,121 @@ def never_awake_together():
     assert notifications()[2:] == ["A review has questions for you"] * 2, notifications()
 
 
+def answer_and_send(laptop, level):
+    """Answers every question in the terminal."""
+    sheet = laptop.home / "answers.csv"
+    references = [it["reference"] for it in json.loads(laptop.read("questions", "--json"))["questions"]]
+    sheet.write_text("question,level\n" + "".join(f"{it},{level}\n" for it in references))
+    laptop.run("import", sheet, "--accept", "--for", "me", "--yes")
+    laptop.run("send")
+
+
+def join(laptop, name, *options):
+    ticket = PLACE / f"{name}-{day}.muster-ticket"
+    ana.run("invite", name, *options, "--out", ticket)
+    laptop.run("join", ticket, "--device", f"{name}-{day}")
+    laptop.run("config", "background", "on")
+
+
+def expect_notifications(*headlines):
+    """Waits for these to be the next ones, in any order. Returns the number of all so far."""
+    global expected
+    expected += headlines
+    eventually(headlines, lambda: len(notifications()) >= len(expected))
+    assert sorted(notifications()) == sorted(expected), notifications()
+    return len(expected)
+
+
+def follow_notification(laptop, headline):
+    click_notification(laptop, headline, expect_notifications(headline))
+
+
+def a_year():
+    questions, everyone = "A review has questions for you", "Everyone has answered"
+    ana.run("init", "Harbour", "--me", "Ana")
+    ana.run("org", "recovery-code", PLACE / "code.txt")
+    ana.run("config", "sync", "public", "--yes")
+    ana.run("config", "background", "on")
+    for laptop, name, area in (ben, "Ben", "it"), (cleo, "Cleo", "hr"):
+        join(laptop, name, "--area", area)
+        answer_and_send(laptop, 1)
+    expect_notifications(everyone)
+    answer_and_send(ana, 2)
+    ana.run("review", "end", "--yes")
+    due = datetime.date.today() + datetime.timedelta(days=66)
+    ana.run("action", "add", "Test a full restore", "--finding", "1", "--owner", "Ben", "--due", str(due))
+    ana.run("review", "finish", "--yes")
+    eventually("Ben has his action", lambda: "full restore" in ben.read("action", "list"))
+    subprocess.run(["dunstctl", "close-all"], check=True)
+
+    say("February: Ben's laptop starts with a wrong clock")
+    ben.clock_error = -400
+    night(30, then=team)
+    time.sleep(10)
+    ben.clock_error = 0
+    say("March: his action is due, and he ticks it")
+    night(36, then=team)
+    follow_notification(ben, "One of your actions is due")
+    sees("Test a full restore")
+    picture("action-due")
+    click(next(it for it in widgets() if it.startswith("Done: ")))
+    close_window(ben)
+    eventually("the tick arrives", lambda: "Reported done" in ana.read("report", "-"))
+    say("April: the board reads it")
+    night(30, then=[ana])
+    page = ana.read("report", "-")
+    assert "Reported done" in page and "overdue" not in page, page
+
+    say("July: the next review, and Cleo has a new laptop")
+    night(0)
+    shutil.rmtree(cleo.home)
+    cleo.home.mkdir()
+    night(90, then=team)
+    follow_notification(ana, "Your next review is due")
+    sees("next review due on")
+    close_window(ana)
+    ana.run("review", "open")
+    expect_notifications(questions)
+    subprocess.run(["dunstctl", "close-all"], check=True)
+    join(cleo, "Cleo")
+    follow_notification(ana, "Someone is waiting to be accepted")
+    click("Accept: Cleo")
+    sees("earlier computer")
+    picture("old-computer")
+    click("It's gone", "Remove now")
+    close_window(ana)
+    eventually("Cleo is in", lambda: "Ben" in cleo.read("member", "list"))
+    for laptop in ben, cleo:
+        answer_and_send(laptop, 3)
+    eventually(everyone, lambda: notifications().count(everyone) == 2)
+    answer_and_send(ana, 3)
+    said = ana.run("review", "end") + ana.run("review", "finish", "--yes")
+    ana.run("review", "sign", "--ask", "Cleo")
+    eventually("Cleo is asked to sign", lambda: "Cleo" in cleo.read("review", "sign", "--list"))
+    cleo.run("review", "sign")
+    eventually("her signature arrives", lambda: "Signed by 2 people" in ana.read("result"))
+    report = ana.read("report", "-", "--full")
+    assert "Cleo (on a computer that Ana added on" in report, report
+    assert not re.search("unconfirmed|approved|may have come", said + report), said + report
+
+    say("January: every laptop still syncs")
+    night(186, then=team)
+    eventually("the third review is announced", lambda: notifications().count("Your next review is due") == 2)
+    ana.run("review", "open", "Third review")
+    eventually("both have it", lambda: all("Third review" in it.read("status") for it in (ben, cleo)))
+    assert not any("delivered" in it or "two days" in it for it in notifications()), notifications()
+
+    say("a fault that lasts is notified once")
+    night(0)
+    next(ben.home.glob(".local/share/muster/workspaces/*/key")).write_text("damaged")
+    for days, count in (0, 0), (3, 1), (1, 1):
+        night(days, then=[ben])
+        # Longer than a notification waits for a fault to pass.
+        time.sleep(45)
+        assert sum("two days" in it for it in notifications()) == count, notifications()
+    print(*notifications(), sep="\n")
+
+
 subprocess.Popen(["/usr/libexec/at-spi-bus-launcher", "--launch-immediately", "--a11y=1", "--screen-reader=1"], **QUIET)
 subprocess.run(["gdbus", "wait", "--session", "--timeout", "60", "org.a11y.Bus"], check=True)
 import pyatspi  # It connects to the bus.
@@ -363,21 +489,22 @@ email_app.write_text(f'#!/bin/sh\ncp "$1" "{PLACE}"\n')
 email_app.chmod(0o755)
 ana, ben, cleo = team = [Laptop(it) for it in ("ana", "ben", "cleo")]
 
-if sys.argv[4] == "notifications":
+if sys.argv[4] in ("notifications", "year"):
     with open(PLACE / "notifications", "w") as log:
         service = subprocess.Popen(["dunst", "-print"], stdout=log, stderr=subprocess.DEVNULL)
     subprocess.run(["gdbus", "wait", "--session", "--timeout", "60", "org.freedesktop.Notifications"], check=True)
-    say("two laptops that are never awake together")
-    never_awake_together()
+    if sys.argv[4] == "year":
+        say("January: the first review")
+        a_year()
+    else:
+        say("two laptops that are never awake together")
+        never_awake_together()
     service.kill()
 else:
     say("the first review")
     first_review()
-    say("a month later, nothing is left")
-    night(31, then=team)
-    eventually("no process and no login entry", lambda: all(it.has_nothing_left() for it in team))
     say("the second review")
-    night(155, then=team)
+    night(186, then=team)
     second_review()
     say("fifty windows, with kills")
     open_and_close(50)

@@ -135,6 +135,7 @@ fn a_workspace_under_a_passphrase_is_unlocked_on_home() {
         sentence: "its key file is under a passphrase".to_owned(),
         locked: Some(fake_node::workspace_id(7)),
         needs_keychain: false,
+        is_in_use: false,
     });
     let (mut window, fake_node) = open(node_state);
     go_to(&mut window, Screen::Home);
@@ -185,9 +186,9 @@ fn the_files_of_a_package_are_shown_before_saving_and_can_be_unticked() {
         boxes.map(|it| (it.label().unwrap(), it.toggled() == Some(Toggled::True))).collect()
     };
     let file = |end| format!("evidence/L1-Accountability-for-security-{end}");
-    let ticked = ["report.pdf".to_owned(), "ratings.xlsx".to_owned(), file("1.pdf")];
+    let ticked = ["report.pdf".to_owned(), "ratings.xlsx".to_owned()];
     let mut expected = ticked.clone().map(|it| (it, true)).to_vec();
-    expected.push((file("2.eml"), false));
+    expected.extend([(file("1.pdf"), false), (file("2.eml"), false)]);
     assert_eq!(ticks(&window), expected);
     assert!(shows(&window, "Not on this computer yet") && shows(&window, &file("3.xlsx")));
     for path in ticked {

@@ -357,7 +357,9 @@ fn members_who_are_not_owners_can_only_leave_and_revoke_their_own_devices() {
         workspace.members.get_mut(&jonas).unwrap().role = Role::Owner;
         let (mut window, fake_node) = open_member(workspace, "Jonas Weber");
         press(&mut window, "More for Jonas Weber");
-        for action in ["Remove", "Change role", "Invite again", "Remove Laptop of Jonas Weber"] {
+        for action in
+            ["Remove", "Change role", "Invite a new computer", "Remove Laptop of Jonas Weber"]
+        {
             assert_eq!(why_disabled(&window, action), "Only an owner can do this");
         }
         press_key(&mut window, egui::Key::Escape);
@@ -378,8 +380,8 @@ fn members_who_are_not_owners_can_only_leave_and_revoke_their_own_devices() {
 #[test]
 fn a_member_without_devices_is_invited_back_with_the_same_identity() {
     let (mut window, fake_node) = open_member(workspace(), "Li Na");
-    choose_for(&mut window, "Li Na", "Invite again");
-    assert!(shows_text(&window, "returns with the same identity"));
+    choose_for(&mut window, "Li Na", "Invite a new computer");
+    assert!(shows_text(&window, "keeps their earlier answers"));
     press(&mut window, "Create the invitation");
     let requested = fake_node.requested();
     let li_na = Some(person(&workspace(), LI_NA));
@@ -458,13 +460,36 @@ fn a_device_that_another_member_admitted_for_the_user_is_offered_for_approval() 
 }
 
 #[test]
+fn a_members_new_computer_raises_the_question_whether_the_old_one_is_gone() {
+    for (answer, asks_to_remove) in [("It's gone", true), ("Still in use", false)] {
+        let mut workspace = workspace();
+        let (mut window, fake_node) =
+            open_page(node_state(workspace.clone(), NetworkMode::Lan, |_| {}));
+        let me = workspace.me.unwrap();
+        let other = workspace.members.values_mut().find(|it| it.id != me && !it.guest).unwrap();
+        let old = other.devices[0].device;
+        let card = fake_node::identity().device_card("new");
+        let mark = DeviceMark::new(other.id, &card, MarkReason::AdmittedBy(me), NOW);
+        workspace.marks.insert(card.device, mark);
+        other.devices.push(card);
+        workspace.news.unsent.insert(old, [].into());
+        fake_node.set_node_state(node_state(workspace, NetworkMode::Lan, |_| {}));
+        window.run();
+        press(&mut window, answer);
+        assert!(!shows_text(&window, "earlier computer"));
+        assert_eq!(shows(&window, "Remove now"), asks_to_remove);
+        assert_eq!(shows_text(&window, "has answers that weren't sent"), asks_to_remove);
+    }
+}
+
+#[test]
 fn the_dialogs_about_people_fit_a_small_window() {
     for size in SMALL_SIZES {
         let (mut window, _) = open_sized(node_state(workspace(), NetworkMode::Lan, |_| {}), size);
         open_workspace_on(&mut window, Screen::Collect);
         press_anywhere(&mut window, "Show more about Jonas Weber");
         assert_fits(&window);
-        for action in ["Change role", "Invite again", "Remove"] {
+        for action in ["Change role", "Invite a new computer", "Remove"] {
             choose_for(&mut window, "Jonas Weber", action);
             assert_fits(&window);
             let cancel = window.get_by_label("Cancel").rect();

@@ -16,7 +16,7 @@ use muster_sync::{
     format::address::{DeviceAddress, NetworkMode},
     node::state::{
         NodeState, PeerDevice, SyncState, SyncedWorkspace,
-        delivery::{Delivery, DeliveryStage},
+        delivery::{Delivery, DeliveryStage, WaitingWork},
     },
     transport::{
         engine::wire::DisconnectReason,
@@ -244,5 +244,20 @@ fn a_frame_without_a_new_snapshot_makes_no_agenda() {
         open_workspace_on(&mut window, screen);
         let ((), later) = measure(|| window.step());
         assert_eq!(later.agendas, 0, "{screen:?}");
+    }
+}
+
+#[test]
+fn work_that_can_not_leave_is_named_above_every_page_with_an_email() {
+    let mut state = respondent(ReviewState::Closed, None);
+    let synced = Arc::make_mut(state.workspaces.values_mut().next().unwrap());
+    let facilitator = person(&synced.workspace, JONAS);
+    let delivery = Delivery { facilitator, stage: DeliveryStage::Saved };
+    synced.sync.waiting_work = Some(WaitingWork { since: NOW, changes: 1, delivery });
+    for screen in [Screen::Result, Screen::Plan] {
+        let mut window = open_on(screen, state.clone());
+        assert!(shows_text(&window, "haven't reached Jonas"));
+        press(&mut window, "Email my changes");
+        assert!(shows_text(&window, "attaches your changes") && shows_text(&window, "Jonas"));
     }
 }

@@ -387,6 +387,7 @@ pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
         name: name.to_owned(),
         marks: BTreeMap::new(),
         names_over_time: BTreeMap::new(),
+        news: muster_model::snapshot::news::DeviceNews::default(),
         me: Some(MemberId::of_first_device(device_id(number, 0))),
         device: device_id(number, 0),
         members,
@@ -553,6 +554,7 @@ pub(super) fn several_workspaces() -> NodeState {
         sentence: "its database ends in the middle of a page".to_owned(),
         locked: None,
         needs_keychain: false,
+        is_in_use: false,
     });
     node_state
 }

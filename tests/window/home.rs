@@ -127,7 +127,7 @@ fn removing_a_workspace_first_shows_what_would_be_lost() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     press(&mut window, "More about City Library");
     press(&mut window, "Remove City Library from this device");
-    assert!(shows(&window, "2 changes of yours exist only here and would be lost permanently."));
+    assert!(super::shows_text(&window, "This is the only copy that is known to open."));
     press_key(&mut window, egui::Key::Tab);
     assert!(
         window.get_by_label("Cancel").accesskit_node().is_focused(),

@@ -24,7 +24,10 @@ use muster_sync::{
 };
 use muster_window::{
     app::App,
-    bridge::{Call, requests::CreateWorkspace, safety::SecureWorkspace},
+    bridge::{
+        Call,
+        requests::{CreateWorkspace, EraseRecoveryCode},
+    },
     command::Effect,
 };
 
@@ -102,7 +105,7 @@ pub(super) fn create_workspace(window: &mut Harness<'_, App>, organisation: &str
     create_empty_workspace(window, organisation);
     let workspace = window.state().state().workspace.unwrap();
     let step = SafetyStep::Code;
-    let (call, _task) = Call::start(SecureWorkspace { workspace, has_code: true, key: None });
+    let (call, _task) = Call::start(EraseRecoveryCode { workspace });
     window.state_mut().push_effect(Effect::Call(call));
     wait_until(window, |it| {
         it.state().node_state().workspaces[&workspace].sync.safety.steps_taken.contains(&step)

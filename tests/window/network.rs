@@ -131,6 +131,7 @@ fn a_move_names_those_left_behind_and_only_an_owner_ends_it() {
                 direct: Some(DirectSync::PublicRelays),
                 relay_consent: Some(Consent::Given),
                 relay_move: Some(RelayMove {
+                    new_token: None,
                     at: fake_node::NOW,
                     from: vec![DirectSync::OwnRelay(old)],
                     earlier_invites: [].into(),
@@ -158,7 +159,7 @@ fn a_move_names_those_left_behind_and_only_an_owner_ends_it() {
         shows_text(&window, "hasn't moved to the new relay") && !shows(&window, "Turn off now")
     );
     press_anywhere(&mut window, "Email the change");
-    assert!(shows_text(&window, "The email carries the new relay"));
+    assert!(shows_text(&window, "The email carries the change"));
 
     let (mut window, fake_node) = open_as(op::Role::Owner);
     press_anywhere(&mut window, "Turn off now");

@@ -27,7 +27,8 @@ use muster_sync::{
 use muster_system::data_location::DataFolderKind;
 use muster_window::{
     app::App,
-    bridge::{requests::ReadKeptCode, safety::SecureWorkspace},
+    bridge::requests::{EraseRecoveryCode, ReadKeptCode},
+    command::Effect,
     files,
 };
 
@@ -42,7 +43,6 @@ use super::{
 
 const TITLE: &str = "Set up a backup";
 const STEP: &str = "Status: Set up a backup";
-const CONFIRMATION: &str = "I have the code";
 
 /// Returns Mara's workspace, in which she is alone with a review in `state`. `change` adjusts its
 /// sync status.
@@ -102,23 +102,22 @@ fn a_postponed_code_is_offered_again_and_erased_once_it_is_confirmed() {
     super::open_sync_dialog(&mut window);
     press(&mut window, "Show the code");
     wait_until(&mut window, |it| shown_code(it).is_some());
-    press(&mut window, CONFIRMATION);
-    wait_for(&mut window, "Start backup");
-    assert!(!shows(&window, "Passphrase"));
-    press(&mut window, "Show it again");
     assert_eq!(shown_code(&window), Some(code));
-    assert!(!shows(&window, "Start backup"), "the code isn't confirmed");
+    assert!(is_disabled(&window, "Continue"), "the code is neither printed, saved nor copied");
 
     files::save_into(&window.ctx, &cloud);
     press_anywhere(&mut window, "Save as file");
     wait_until(&mut window, |it| shows_text(it, "The recovery code must not be kept in"));
     assert_eq!(fs::read_dir(&cloud).unwrap().count(), 0);
 
-    press_anywhere(&mut window, CONFIRMATION);
+    press_anywhere(&mut window, "Copy");
+    press_anywhere(&mut window, "Continue");
+    wait_for(&mut window, "Start backup");
+    assert!(!shows(&window, "Passphrase"));
     press_anywhere(&mut window, "Start backup");
     wait_until(&mut window, |it| !shows(it, TITLE));
     wait_for(&mut window, "Status: Backed up");
-    assert!(!shows(&window, STEP) && shows(&window, "Written down"));
+    assert!(!shows(&window, STEP) && shows(&window, "Printed, saved or copied"));
     assert_eq!(window.query_all_by_label("All good").count(), 2);
     let workspace = window.state().state().workspace.unwrap();
     assert!(!muster_sync::node::workspace_folder(&data_dir, workspace).join("recovery").exists());
@@ -137,30 +136,94 @@ fn a_first_review_has_one_next_step_and_no_warning_or_dialog() {
     assert_eq!(lines, ["Status: Saved here", STEP]);
 }
 
+fn show_code(window: &mut Harness<'_, App>, fake_node: &fake_node::FakeNode) {
+    reply::<ReadKeptCode>(window, fake_node, Ok(Some(RecoverySecret::from_bytes([7; 16]))));
+}
+
+/// Returns Mara with a finished review, whose key is in the keychain and whose code isn't taken.
+fn with_keychain() -> NodeState {
+    lone_user(ReviewState::Closed, |sync| {
+        keep_code(sync);
+        sync.safety.key = KeyProtection::Keychain;
+    })
+}
+
 #[test]
-fn the_dialog_fits_a_small_window_and_keeps_the_code_if_the_backup_fails() {
+fn a_key_in_the_keychain_requires_the_code_and_the_backup_can_be_skipped() {
     for size in SMALL_SIZES {
-        let (mut window, fake_node) = open_sized(lone_user(ReviewState::Closed, keep_code), size);
-        press_anywhere(&mut window, STEP);
-        reply::<ReadKeptCode>(
-            &mut window,
-            &fake_node,
-            Ok(Some(RecoverySecret::from_bytes([7; 16]))),
-        );
+        let (mut window, fake_node) = open_sized(with_keychain(), size);
+        show_code(&mut window, &fake_node);
         assert_fits(&window);
-        assert!(window.get_by_label("Not now").rect().bottom() <= size.y);
-        press_anywhere(&mut window, CONFIRMATION);
-        press(&mut window, "Done");
-        let failure = muster_core::text::advice::Advice::new("The disk is full", "");
-        reply::<SecureWorkspace>(&mut window, &fake_node, Err(failure));
-        assert!(shows(&window, "The disk is full"));
-        press_anywhere(&mut window, "Show it again");
-        assert!(shown_code(&window).is_some());
+        window.key_press(egui::Key::Escape);
+        window.run();
+        assert!(!shows(&window, "Not now") && is_disabled(&window, "Continue"));
+        press_anywhere(&mut window, "Copy");
+        press_anywhere(&mut window, "Continue");
+        reply::<EraseRecoveryCode>(&mut window, &fake_node, Ok(()));
+        assert!(shows(&window, "Choose a backup folder"));
+        press(&mut window, "Not now");
+        assert!(shown_code(&window).is_none() && !shows(&window, "Choose a backup folder"));
     }
 }
 
 #[test]
-fn the_key_moves_into_the_keychain_only_in_the_default_folder_and_without_a_kept_code() {
+fn a_code_that_can_not_be_erased_locks_no_one_out() {
+    let (mut window, fake_node) = open(with_keychain());
+    show_code(&mut window, &fake_node);
+    press_anywhere(&mut window, "Copy");
+    press_anywhere(&mut window, "Continue");
+    let failure = muster_core::text::advice::Advice::new("The disk is full", "");
+    reply::<EraseRecoveryCode>(&mut window, &fake_node, Err(failure));
+    assert!(shows(&window, "The disk is full"));
+    press(&mut window, "Not now");
+    assert!(shown_code(&window).is_none());
+}
+
+#[test]
+fn the_backup_proposes_the_folder_of_another_organisation() {
+    let mut node_state = with_keychain();
+    let other = fake_node::workspace(2, "Dairy", &["Mara"]);
+    for (id, mut synced) in fake_node::node_state(vec![(other, NetworkMode::Off)]).workspaces {
+        let usual = FolderStatus {
+            kind: FolderKind::Backup,
+            path: "/media/clients".into(),
+            ..super::folders::shared_folder()
+        };
+        Arc::make_mut(&mut synced).sync.folders.push(usual);
+        node_state.workspaces.insert(id, synced);
+    }
+    let (mut window, fake_node) = open(node_state);
+    window.state_mut().push_effect(Effect::Open(fake_node::workspace_id(1)));
+    window.run();
+    show_code(&mut window, &fake_node);
+    press_anywhere(&mut window, "Copy");
+    press_anywhere(&mut window, "Continue");
+    reply::<EraseRecoveryCode>(&mut window, &fake_node, Ok(()));
+    assert!(shows_text(&window, "/media/clients") && shows(&window, "Start backup"));
+}
+
+#[test]
+fn removing_the_only_copy_that_opens_offers_the_code_first() {
+    let (mut window, fake_node) = open(lone_user(ReviewState::Closed, |sync| {
+        keep_code(sync);
+        sync.folders.push(FolderStatus {
+            kind: FolderKind::Backup,
+            is_current: true,
+            ..super::folders::shared_folder()
+        });
+    }));
+    go_to(&mut window, Screen::Home);
+    press_anywhere(&mut window, "More about Harbour");
+    press_anywhere(&mut window, "Remove Harbour from this device");
+    assert!(shows_text(&window, "This is the only copy that is known to open"));
+    assert!(shows_text(&window, "no backup would ever open again"));
+    press(&mut window, "Show the code");
+    show_code(&mut window, &fake_node);
+    assert!(shown_code(&window).is_some());
+}
+
+#[test]
+fn a_key_moves_into_the_keychain_at_once_unless_it_guards_work_and_the_only_code() {
     let moves = |kind, node_state| {
         let (mut window, fake_node) = open(node_state);
         window.state_mut().state_mut().location.kind = kind;
@@ -168,11 +231,10 @@ fn the_key_moves_into_the_keychain_only_in_the_default_folder_and_without_a_kept
         fake_node.requested().iter().filter(|it| it.starts_with("MoveKeyToKeychain")).count()
     };
     let finished = |change: fn(&mut SyncState)| lone_user(ReviewState::Closed, change);
+    assert_eq!(moves(DataFolderKind::UserDefault, lone_user(ReviewState::Open, keep_code)), 1);
     assert_eq!(moves(DataFolderKind::UserDefault, finished(|_| {})), 1);
     assert_eq!(moves(DataFolderKind::Named, finished(|_| {})), 0);
-    assert_eq!(moves(DataFolderKind::UserDefault, lone_user(ReviewState::Open, |_| {})), 0);
-    let postponed = finished(keep_code);
-    assert_eq!(moves(DataFolderKind::UserDefault, postponed), 0);
+    assert_eq!(moves(DataFolderKind::UserDefault, finished(keep_code)), 0);
     let declined = finished(|it| it.safety.steps_taken.extend([SafetyStep::KeyProtection]));
     assert_eq!(moves(DataFolderKind::UserDefault, declined), 0);
 }
@@ -188,7 +250,9 @@ fn a_keychain_that_fails_is_asked_once_and_the_status_says_so() {
         &fake_node,
         Err(failure),
     );
-    assert!(shows(&window, "Status: Key not protected"));
+    press(&mut window, "Status: Key not protected");
+    press_anywhere(&mut window, "Set a passphrase");
+    assert!(shows(&window, "New passphrase"));
     let requests = fake_node.requested();
     assert!(requests.iter().filter(|it| it.starts_with("MoveKeyToKeychain")).count() <= 1);
 }
@@ -208,7 +272,7 @@ fn a_portable_program_asks_for_a_passphrase_twice() {
     type_into(&mut window, "Repeat the passphrase", " on a hill");
     press(&mut window, "Done");
     let request = fake_node.requested().pop().unwrap();
-    assert!(request.contains("key: Some(Passphrase(") && !request.contains("kettles"), "{request}");
+    assert!(request.contains("key: Passphrase(") && !request.contains("kettles"), "{request}");
 }
 
 #[test]
@@ -242,6 +306,32 @@ fn the_status_line_says_backed_up_only_of_a_current_folder() {
 }
 
 #[test]
+fn a_backup_in_the_home_folder_is_no_backup_unless_a_cloud_service_copies_it() {
+    for (path, label) in [
+        ("/home/mara/Documents", "Status: Backup on this computer"),
+        ("/home/mara/OneDrive - Harbour/Backups", "Status: Backed up"),
+        ("/media/stick", "Status: Backed up"),
+    ] {
+        let path = std::path::absolute(path).unwrap();
+        let (mut window, _) = open(lone_user(ReviewState::Open, |sync| {
+            sync.safety.key = KeyProtection::Keychain;
+            sync.folders.push(FolderStatus {
+                path,
+                kind: FolderKind::Backup,
+                is_current: true,
+                devices: Vec::new(),
+                ..super::folders::shared_folder()
+            });
+        }));
+        let location = &mut window.state_mut().state_mut().location;
+        location.kind = DataFolderKind::UserDefault;
+        location.cloud_search.home = std::path::absolute("/home/mara").ok();
+        window.run();
+        assert!(shows(&window, label), "{label}");
+    }
+}
+
+#[test]
 fn a_shared_folder_counts_as_a_backup_if_it_is_current_and_the_user_has_the_code() {
     for (is_current, code_access, keeps_code, is_backed_up) in [
         (true, CodeAccess::Known, false, true),
@@ -267,6 +357,7 @@ fn a_locked_keychain_is_named_and_can_be_tried_again() {
         sentence: String::new(),
         locked: Some(fake_node::workspace_id(7)),
         needs_keychain: true,
+        is_in_use: false,
     };
     let (mut window, fake_node) =
         open(NodeState { unopened: vec![unopened], ..NodeState::default() });
@@ -307,6 +398,10 @@ fn the_recovery_code_replaces_a_lost_keychain_or_passphrase_in_one_dialog() {
             (workspace.own_member().unwrap().name.as_str(), workspace.reviews.len()),
             ("Mara", 1)
         );
+        assert_eq!(workspace.own_member().unwrap().own_devices().count(), 1);
+        if !is_in_keychain {
+            wait_for(&mut window, "New passphrase");
+        }
     }
 }
 

@@ -88,6 +88,17 @@ fn a_replaced_code_is_used_only_if_the_user_insists() {
     assert!(fake_node.requested().pop().unwrap().contains("allows_old_code: true"));
 }
 
+/// Adds the user's lost device.
+fn with_earlier_device(
+    mut workspace: muster_model::snapshot::Workspace,
+) -> muster_model::snapshot::Workspace {
+    let devices = &mut workspace.members.get_mut(&workspace.me.unwrap()).unwrap().devices;
+    let mut lost = devices[0].clone();
+    lost.device = muster_base::ids::DeviceId::from_bytes([99; 32]);
+    devices.push(lost);
+    workspace
+}
+
 #[test]
 fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
     let (mut window, fake_node) = open(NodeState::default());
@@ -104,8 +115,11 @@ fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
 
     window.get_by_label("Use the code").click();
     window.run_steps(2);
-    fake_node.set_node_state(fake_node::several_workspaces());
-    let workspace = fake_node::workspace_id(2);
+    let restored =
+        with_earlier_device(fake_node::workspace(2, "Harbour Logistics", &["Mara Okafor", "Ben"]));
+    let workspace = restored.id;
+    let mode = muster_sync::format::address::NetworkMode::Off;
+    fake_node.set_node_state(fake_node::node_state(vec![(restored, mode)]));
     reply::<Run<Restore>>(&mut window, &fake_node, Ok(workspace));
     assert_eq!(window.state().state().workspace, Some(workspace));
     assert!(shows(&window, "“Harbour Logistics” is restored. You are Mara Okafor, an owner"));
@@ -120,7 +134,7 @@ fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
     press_anywhere(&mut window, "Use the recovery code");
     assert!(shows(&window, "Choose a file") && shows(&window, "Choose a backup or shared folder"));
     restore_from_colleague(&mut window);
-    let restored = fake_node::workspace(9, "Harbour", &["Mara Okafor"]);
+    let restored = with_earlier_device(fake_node::workspace(9, "Harbour", &["Mara Okafor"]));
     let workspace = restored.id;
     let mode = muster_sync::format::address::NetworkMode::Off;
     fake_node.set_node_state(fake_node::node_state(vec![(restored, mode)]));

@@ -93,6 +93,7 @@ fn the_window_starts_on_home_if_another_workspace_is_locked() {
         sentence: "its key file is under a passphrase".to_owned(),
         locked: Some(workspace_id(7)),
         needs_keychain: false,
+        is_in_use: false,
     });
     let (window, _) = open(node_state);
     let state = window.state().state();

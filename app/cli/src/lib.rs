@@ -264,6 +264,12 @@ async fn run_data_command(
     let _turn = needs_turn.then(|| Turn::for_foreground(&data_dir));
     let workspaces = command.workspaces_to_open(globals.workspace.as_deref());
     let session = CliSession::open(globals, command.network_need(), workspaces).await?;
+    // A damaged log can be repaired only once `serve` has closed it.
+    let needs_repair = session.node_state().unopened.iter().any(|it| it.is_in_use);
+    let _turn_for_repair = needs_repair.then(|| Turn::for_foreground(&data_dir));
+    if needs_repair {
+        session.node().retry_workspaces_in_use().await?;
+    }
     let mut result = run_in_session(command, &session, out).await;
     if session.node().has_load_failed().await {
         result = Err(Failure::failed(

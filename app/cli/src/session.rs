@@ -341,7 +341,7 @@ impl CliSession {
     /// Reads the state of background sync.
     pub(super) fn background(&self) -> BackgroundState {
         let background = BackgroundSync::of_user(&self.data_dir);
-        background.map_or(BackgroundState::Unavailable, |it| it.state_at(clock::now()))
+        background.map_or(BackgroundState::Unavailable, |it| it.state_in_effect())
     }
 
     /// Returns the data directory.

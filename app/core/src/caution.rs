@@ -43,6 +43,20 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::UnsubmittedAtClosing(it) => {
             unsubmitted(workspace, it, tr!("caution-unsubmitted-closing"))
         }
+        Caution::UnsentAnswers(it) => Advice::new(
+            tr!("caution-unsent", names = list_members(workspace, it)),
+            tr!("caution-unsent-means"),
+        ),
+        Caution::PartlyAnswered(it) => {
+            Advice::new(tr!("collect-missing", names = list_members(workspace, it)), "")
+        }
+        Caution::DraftsOnDevice(device) => Advice::new(
+            tr!(
+                "caution-drafts-on-device",
+                device = workspace.device_of_member(*device).map_or("", |(_, card)| &card.name)
+            ),
+            tr!("caution-drafts-on-device-means"),
+        ),
         Caution::StillInvited(names) => Advice::new(
             crate::people::members::describe_invited(workspace, names),
             tr!("caution-invited-means"),

@@ -2,6 +2,7 @@
 
 pub mod answer;
 pub mod asked;
+pub mod background;
 pub mod contact;
 pub mod delivery;
 pub mod file_status;
@@ -11,3 +12,4 @@ pub mod late;
 pub mod participant;
 pub mod participation;
 pub mod status;
+pub mod waiting_work;

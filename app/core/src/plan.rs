@@ -163,6 +163,8 @@ pub struct PlanAction {
     pub change_times: Vec<Timestamp>,
     /// Day on which the owner was last asked for the status.
     pub asked: Option<Date>,
+    /// Set if it is overdue, and its owner may have done it without this device knowing.
+    pub no_news_since: Option<Date>,
     /// Only members read it.
     pub comment: Option<LatestComment>,
 }
@@ -335,6 +337,16 @@ impl PlanView {
         self.actions().filter(|it| it.is_overdue())
     }
 
+    /// Names the owners of overdue actions whose news are too old, and returns one of these actions.
+    pub fn describe_old_news(&self) -> Option<(String, ActionId)> {
+        let unconfirmed: Vec<_> = self.actions().filter(|it| it.no_news_since.is_some()).collect();
+        let mut names: Vec<&str> = unconfirmed.iter().map(|it| it.owner_name.as_str()).collect();
+        names.sort_unstable();
+        names.dedup();
+        let sentence = tr!("plan-old-news", names = labels::join_names(&names));
+        Some((sentence, unconfirmed.first()?.id))
+    }
+
     /// Returns the routines that are overdue, or due within two weeks.
     pub fn due_routines(&self) -> impl Iterator<Item = &PlanRoutine> + Clone {
         let limit = Date::of_days(self.day.days_since_epoch() + ROUTINE_NOTICE_DAYS);
@@ -464,6 +476,9 @@ impl PlanAction {
             change_times: action.history.iter().map(|it| it.written.at).collect(),
             progress,
             asked: action.asked,
+            no_news_since: workspace
+                .no_news_since(action)
+                .filter(|_| matches!(progress, Progress::Overdue(_))),
             comment: action.comments.last().map(|it| LatestComment {
                 by: labels::capitalize(&labels::author_name(workspace, it.by)),
                 at: it.at,
@@ -507,8 +522,16 @@ impl PlanAction {
     }
 
     /// Says by how long it has missed its first date, and whether it is overdue; empty if it is on
-    /// time or closed.
+    /// time or closed. It adds the age of the news on which that rests, if they are too old.
     pub fn describe_delay(&self, today: Date) -> String {
+        let delay = self.describe_missed_date(today);
+        match self.no_news_since {
+            Some(day) => tr!("board-no-news", delay = delay, day = format_near_day(day, today)),
+            None => delay,
+        }
+    }
+
+    fn describe_missed_date(&self, today: Date) -> String {
         let first =
             self.first_due.filter(|first| self.is_open() && self.due.is_none_or(|it| it > *first));
         match (first, self.due) {

@@ -11,6 +11,7 @@ pub mod library;
 pub mod migration;
 pub mod network_mode;
 pub mod organisation;
+pub mod recovery;
 pub mod relay_move;
 pub mod restore;
 pub mod safety;

@@ -30,6 +30,7 @@ use muster_core::{
     use_case::CaseError,
 };
 use muster_scoring::{
+    answer::AnswerRoute,
     answer::evidence::{Evidence, FileRef},
     framework::Node,
 };
@@ -68,9 +69,28 @@ pub struct PackageEntry {
 pub struct PackageAttachment {
     pub by: MemberId,
     pub piece: Evidence,
-    /// Whether it may be the reply that an answer was imported from, which has its sender's name,
-    /// levels and notes.
-    pub may_be_reply: bool,
+    /// Set if it is left out unless the user chooses it.
+    pub privacy: Option<Privacy>,
+}
+
+/// The reason why a file may not be meant for an auditor.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Privacy {
+    /// It may be the reply that an answer was imported from, which has its sender's name, levels
+    /// and notes.
+    MayBeReply,
+    /// Another person attached it, who was told that only facilitators read it.
+    OfOtherPerson,
+}
+
+impl Privacy {
+    /// Returns the reason, without a full stop.
+    pub fn describe(self) -> &'static str {
+        match self {
+            Self::MayBeReply => tr!("package-may-be-reply"),
+            Self::OfOtherPerson => tr!("package-of-other-person"),
+        }
+    }
 }
 
 impl PackageEntry {
@@ -90,7 +110,7 @@ impl PackageEntry {
 
     /// Returns whether it is wanted, given the user's `choices`.
     pub fn is_chosen(&self, choices: &BTreeMap<EntryKey, bool>) -> bool {
-        let is_usual = self.attachment.as_ref().is_none_or(|it| !it.may_be_reply);
+        let is_usual = self.attachment.as_ref().is_none_or(|it| it.privacy.is_none());
         choices.get(&self.key).copied().unwrap_or(is_usual)
     }
 
@@ -233,8 +253,8 @@ fn list_attachments(
             // The report calls it by its name, which a facilitator gave it for all members to read.
             let title =
                 format!("{} {}", tr!("package-file-check"), paths::split_name(&file.name).0);
-            let may_be_reply = is_email(&file.name);
-            let attachment = PackageAttachment { by: check.by, piece: piece.clone(), may_be_reply };
+            let privacy = is_email(&file.name).then_some(Privacy::MayBeReply);
+            let attachment = PackageAttachment { by: check.by, piece: piece.clone(), privacy };
             Some((file, attachment, title))
         })
     });
@@ -265,6 +285,12 @@ fn answer_files(source: ReportSource<'_>, question: &NodeId) -> Vec<(FileRef, Pa
     let mut files = Vec::new();
     for (by, answer) in source.review.answers_with_free_text(question) {
         let is_recorded = answer.recording.is_some() || source.workspace.is_guest(by);
+        // In an interview, the user attaches what she is shown.
+        let author = match answer.recording {
+            Some(recording) if recording.route == AnswerRoute::Interview => recording.by,
+            Some(_) | None => by,
+        };
+        let is_own = source.workspace.me == Some(author);
         for piece in &answer.evidence {
             let Some(file) = piece.file_ref() else { continue };
             let extension = paths::split_name(&file.name).1.to_lowercase();
@@ -272,7 +298,12 @@ fn answer_files(source: ReportSource<'_>, question: &NodeId) -> Vec<(FileRef, Pa
             let is_plain = piece.kind().is_empty() && piece.date().is_none();
             let may_be_reply = is_email(&file.name)
                 || is_recorded && is_plain && !NEVER_REPLIES.contains(&extension.as_str());
-            files.push((file, PackageAttachment { by, piece: piece.clone(), may_be_reply }));
+            let privacy = if may_be_reply {
+                Some(Privacy::MayBeReply)
+            } else {
+                (!is_own).then_some(Privacy::OfOtherPerson)
+            };
+            files.push((file, PackageAttachment { by, piece: piece.clone(), privacy }));
         }
     }
     files.sort_by_key(|(file, _)| file.id);

@@ -5,6 +5,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use muster_base::{ids::EnvelopeId, time::Date};
 use muster_core::{
+    plan::PlanView,
     result::version::{self, ReportStanding},
     text::{
         advice,
@@ -173,6 +174,14 @@ impl UseCase for ShareReport {
         let is_english = wanted.code() == Locale::English.code();
         if !is_english && !languages.iter().any(|it| it == wanted.code()) {
             doubts.push(Doubt::note(tr!("report-note-untranslated"), ""));
+        }
+        let (review, version) = self.source().choose_version(&self.options);
+        if !is_record
+            && version == Some(ReportVersion::Today)
+            && let Some((sentence, _)) =
+                PlanView::new(&self.workspace, review, self.options.today).describe_old_news()
+        {
+            doubts.push(Doubt::note(sentence, tr!("plan-old-news-remedy")));
         }
         if is_record {
             doubts.push(Doubt::note(tr!("reports-record-notice"), ""));

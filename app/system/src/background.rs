@@ -4,8 +4,7 @@
 //! All state is in files of the data folder, so that the window, commands, the installer and that
 //! process agree on it.
 //!
-//! **Invariant:** there is a login entry only with consent, and only until the process finds that
-//! its duty has ended.
+//! **Invariant:** there is a login entry only with consent. No clock ends it.
 
 mod launcher;
 #[cfg(any(windows, target_os = "macos"))]
@@ -18,10 +17,10 @@ use std::{
     fs, io,
     path::{Path, PathBuf},
     sync::Arc,
-    time::Duration,
 };
 
 use muster_base::{
+    encoding::to_json,
     ids::{ReviewId, WorkspaceId},
     time::Timestamp,
 };
@@ -34,16 +33,13 @@ use crate::{
     output_files,
 };
 
-/// Time for which Muster syncs after the window was last open.
-pub const PERIOD: Duration = Duration::from_hours(30 * 24);
-/// Longest time for which an open review keeps it syncing after that.
-const LONGEST_PERIOD: Duration = Duration::from_hours(90 * 24);
-/// File with the time in milliseconds until which open reviews need sync. The process reads it
-/// before it has any key.
-const NEEDED_FILE: &str = "background.needed";
-/// File with [`DECLINED`], or with the time of the last use in milliseconds. It is missing until
-/// the user is asked.
+/// File with [`DECLINED`], or with the time of the consent in milliseconds. It is missing until the
+/// user is asked.
 const CONSENT_FILE: &str = "background";
+/// File that exists if the consent has no end. Without it, the user agreed to a month only.
+const LASTING_FILE: &str = "background.lasting";
+/// File with the [`SyncFault`], while there is one.
+const FAULT_FILE: &str = "background.fault";
 const DECLINED: &str = "off";
 /// File with the program that the login entry starts. The process ends without it, which the
 /// Windows installer relies on.
@@ -61,7 +57,17 @@ pub enum BackgroundState {
     Forbidden,
     Unasked,
     Off,
+    /// The user agreed to a month only, and is asked again. Until then, it runs while a review is
+    /// open or their work waits.
+    Limited,
     On,
+}
+
+impl BackgroundState {
+    /// Returns whether it delivers the user's work after the window is closed.
+    pub fn is_on(self) -> bool {
+        matches!(self, Self::On | Self::Limited)
+    }
 }
 
 /// The next step of the background process.
@@ -75,6 +81,13 @@ pub enum Duty {
     Yield,
     /// It ends and removes the login entry.
     Retire,
+}
+
+/// A fault that keeps the background process from syncing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct SyncFault {
+    pub since: Timestamp,
+    pub is_notified: bool,
 }
 
 /// Background sync of one data folder.
@@ -108,8 +121,15 @@ impl BackgroundSync {
         output_files::write_file(&self.data_dir.join(name), text.as_bytes())
     }
 
-    fn last_use(&self) -> Option<Timestamp> {
-        self.read(CONSENT_FILE)?.parse().ok().map(Timestamp)
+    fn remove(&self, name: &str) -> io::Result<()> {
+        match fs::remove_file(self.data_dir.join(name)) {
+            Err(err) if err.kind() == io::ErrorKind::NotFound => Ok(()),
+            removed => removed,
+        }
+    }
+
+    fn has_consent(&self) -> bool {
+        self.read(CONSENT_FILE).is_some_and(|it| it.parse::<u64>().is_ok())
     }
 
     fn is_registered(&self) -> bool {
@@ -128,26 +148,20 @@ impl BackgroundSync {
             BackgroundState::Forbidden
         } else if self.read(CONSENT_FILE).is_none() {
             BackgroundState::Unasked
-        } else if self.last_use().is_none()
-            || self.is_registered() && !self.launcher.has_login_entry()
-        {
+        } else if !self.has_consent() || self.is_registered() && !self.launcher.has_login_entry() {
             BackgroundState::Off
+        } else if self.read(LASTING_FILE).is_none() {
+            BackgroundState::Limited
         } else {
             BackgroundState::On
         }
     }
 
-    /// Like [`Self::state`], for a process that doesn't [renew](Self::renew) it: a consent without
+    /// Like [`Self::state`], for a process that doesn't [resume](Self::resume) it: a consent without
     /// a duty counts as off.
-    pub fn state_at(&self, now: Timestamp) -> BackgroundState {
-        match self.state() {
-            BackgroundState::On if self.duty(now) != Duty::Serve => BackgroundState::Off,
-            state @ (BackgroundState::Unavailable
-            | BackgroundState::Forbidden
-            | BackgroundState::Unasked
-            | BackgroundState::Off
-            | BackgroundState::On) => state,
-        }
+    pub fn state_in_effect(&self) -> BackgroundState {
+        let state = self.state();
+        if state.is_on() && self.duty() != Duty::Serve { BackgroundState::Off } else { state }
     }
 
     /// Stores the user's answer, and starts or ends background sync.
@@ -164,15 +178,17 @@ impl BackgroundSync {
         if MachineSettings::current().forbids_background {
             return Err(io::ErrorKind::PermissionDenied.into());
         }
-        let started = self.start(now);
+        let started = self
+            .write(LASTING_FILE, "")
+            .and_then(|()| self.write(CONSENT_FILE, &now.0.to_string()))
+            .and_then(|()| self.start());
         if started.is_err() {
             self.set_consent(Consent::Declined, now)?;
         }
         started
     }
 
-    fn start(&self, now: Timestamp) -> io::Result<()> {
-        self.write(CONSENT_FILE, &now.0.to_string())?;
+    fn start(&self) -> io::Result<()> {
         if !self.is_registered() || !self.launcher.has_login_entry() {
             self.launcher.add_login_entry()?;
             self.write(PROGRAM_FILE, &self.program().to_string_lossy())?;
@@ -180,11 +196,11 @@ impl BackgroundSync {
         self.start_process()
     }
 
-    /// Notes a use of the window, and starts background sync again if it is on. The errors are
-    /// those of [`Self::set_consent`], but the consent stays.
-    pub fn renew(&self, now: Timestamp) -> io::Result<()> {
+    /// Starts background sync again if it is on. The errors are those of [`Self::set_consent`], but
+    /// the consent stays.
+    pub fn resume(&self, now: Timestamp) -> io::Result<()> {
         match self.state() {
-            BackgroundState::On => self.start(now),
+            BackgroundState::On | BackgroundState::Limited => self.start(),
             BackgroundState::Off => self.set_consent(Consent::Declined, now),
             BackgroundState::Unavailable
             | BackgroundState::Forbidden
@@ -192,16 +208,17 @@ impl BackgroundSync {
         }
     }
 
-    /// Notes the time until which open reviews need sync; `None` if none does.
-    pub fn set_needed_until(&self, end: Option<Timestamp>) -> io::Result<()> {
-        if self.needed_until() == end {
-            return Ok(());
-        }
-        self.write(NEEDED_FILE, &end.map_or_default(|it| it.0.to_string()))
+    /// Reads the fault that an earlier process has stored.
+    pub fn fault(&self) -> Option<SyncFault> {
+        serde_json::from_str(&self.read(FAULT_FILE)?).ok()
     }
 
-    fn needed_until(&self) -> Option<Timestamp> {
-        self.read(NEEDED_FILE)?.parse().ok().map(Timestamp)
+    /// Stores `fault` for the next login; `None` once the process syncs again.
+    pub fn set_fault(&self, fault: Option<SyncFault>) -> io::Result<()> {
+        match fault {
+            Some(fault) => self.write(FAULT_FILE, &to_json(&fault)),
+            None => self.remove(FAULT_FILE),
+        }
     }
 
     /// Starts the process, unless it runs.
@@ -214,11 +231,18 @@ impl BackgroundSync {
         Ok(self.lock_process()?.is_none())
     }
 
-    /// Opens the window at `workspace`, and at `review` if one is given.
-    pub fn open_window(&self, workspace: WorkspaceId, review: Option<ReviewId>) -> io::Result<()> {
-        let workspace = workspace.to_string();
+    /// Opens the window, at `workspace` and `review` if they are given.
+    pub fn open_window(
+        &self,
+        workspace: Option<WorkspaceId>,
+        review: Option<ReviewId>,
+    ) -> io::Result<()> {
+        let workspace = workspace.map(|it| it.to_string());
         let review = review.map(|it| it.to_string());
-        let mut arguments = vec!["--org", &workspace];
+        let mut arguments = Vec::new();
+        if let Some(workspace) = &workspace {
+            arguments.extend(["--org", workspace]);
+        }
         if let Some(review) = &review {
             arguments.extend(["--review", review]);
         }
@@ -230,15 +254,11 @@ impl BackgroundSync {
         FileLock::try_take(&self.data_dir.join(LOCK_FILE)).map_err(io::Error::other)
     }
 
-    /// Returns the next step of the process. A clock that was set back doesn't prolong the duty
-    /// without end.
-    pub fn duty(&self, now: Timestamp) -> Duty {
-        let age = self.last_use().map(|it| Duration::from_millis(it.0.abs_diff(now.0)));
-        let is_needed = self.needed_until().is_some_and(|it| now < it);
-        let period = if is_needed { LONGEST_PERIOD } else { PERIOD };
+    /// Returns the next step of the process.
+    pub fn duty(&self) -> Duty {
         let settings = MachineSettings::read();
         let is_damaged = matches!(settings.file, SettingsFile::Damaged { .. });
-        if age.is_none_or(|it| it >= period) || settings.forbids_background && !is_damaged {
+        if !self.has_consent() || settings.forbids_background && !is_damaged {
             Duty::Retire
         } else if !self.is_registered() || !self.launcher.has_login_entry() {
             Duty::Yield
@@ -253,9 +273,7 @@ impl BackgroundSync {
     /// the window.
     pub fn retire(&self) -> io::Result<()> {
         // This file goes first: without the entry, it would mean that the user has removed that.
-        match fs::remove_file(self.data_dir.join(PROGRAM_FILE)) {
-            Err(err) if err.kind() != io::ErrorKind::NotFound => Err(err),
-            Ok(()) | Err(_) => self.launcher.remove_login_entry(),
-        }
+        self.remove(PROGRAM_FILE)?;
+        self.launcher.remove_login_entry()
     }
 }

@@ -1,6 +1,10 @@
 //! The place of the data folder, which decides how its keys can be protected.
 
-use std::path::{Path, PathBuf};
+use std::{
+    cell::RefCell,
+    collections::BTreeMap,
+    path::{Path, PathBuf},
+};
 
 use crate::{cloud::CloudSearch, installation};
 
@@ -38,6 +42,21 @@ impl DataLocation {
         };
         let cloud_search = CloudSearch::of_this_user();
         Self { kind, cloud_service: cloud_search.service_of(data_dir), cloud_search }
+    }
+
+    /// Returns whether `folder` would be lost with the default data folder: it lies in the same home
+    /// folder, and no known cloud service copies it.
+    pub fn shares_fate_with(&self, folder: &Path) -> bool {
+        thread_local! {
+            /// The window asks in every frame, and finding a service reads the disk.
+            static IN_CLOUD: RefCell<BTreeMap<PathBuf, bool>> = RefCell::default();
+        }
+        let is_at_home = self.cloud_search.home.as_ref().is_some_and(|it| folder.starts_with(it));
+        if self.kind != DataFolderKind::UserDefault || !is_at_home {
+            return false;
+        }
+        let find = || self.cloud_search.service_of(folder).is_some();
+        !IN_CLOUD.with_borrow_mut(|known| *known.entry(folder.to_owned()).or_insert_with(find))
     }
 }
 

@@ -3,6 +3,7 @@
 pub mod background;
 pub mod cloud;
 pub mod data_location;
+pub mod decrypted_copies;
 pub mod desktop;
 pub mod diagnostics;
 pub mod input_files;

@@ -403,7 +403,7 @@ impl App {
         i18n::with_locale(self.state.locale(), || self.save_before_closing(ctx));
         self.save_settings(ctx.input(|it| it.time));
         self.bridge.stop();
-        self.renew_background(ctx.input(|it| it.time));
+        self.resume_background(ctx.input(|it| it.time));
     }
 
     /// Handles the next keys in a frame that isn't displayed.

@@ -9,6 +9,7 @@ pub mod data;
 mod ending;
 pub mod invite;
 pub mod member_actions;
+pub(crate) mod old_computer;
 mod people_table;
 pub mod person;
 mod questions;
@@ -62,6 +63,7 @@ pub struct PageState {
     pub person: person::PersonState,
     /// The dialog that confirms an action on a member, while it is open.
     pub member_dialog: Option<member_actions::MemberDialog>,
+    old_computer: old_computer::OldComputerState,
     /// A handover by file. The file is saved when it is done.
     pub handover: member_actions::HandoverTask,
     /// The leaving of an owner whose successor needs a file. That is saved when it is done.
@@ -215,7 +217,6 @@ fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &Collect
     if let Some(sentence) = content::remark_on_keys(synced) {
         text::muted(ui, &sentence);
     }
-    invite::draw_code_reminder(ui, cx, synced);
     questions::draw_left_out(ui, cx, page);
     answer_check::draw_notes(ui, &page.answer_check);
 }

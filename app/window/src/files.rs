@@ -4,7 +4,6 @@
 mod chooser;
 
 use std::{
-    fs,
     io::{self, Read as _},
     path::{Path, PathBuf},
     sync::mpsc::SyncSender,
@@ -18,8 +17,7 @@ use muster_core::{
         i18n::tr,
     },
 };
-use muster_system::{desktop, input_files, output_files};
-use tempfile::TempDir;
+use muster_system::{decrypted_copies::DecryptedCopy, desktop, input_files, output_files};
 
 use crate::{
     command::{Effect, Effects},
@@ -192,31 +190,13 @@ pub fn describe_failure(advice: &Advice) -> String {
     format!("{}. {}", advice.headline, advice.remedy)
 }
 
-/// Writes a read-only copy into a temporary folder, to be opened by another program.
-pub fn copy_read_only(
-    ctx: &Context,
-    name: &str,
-    bytes: Vec<u8>,
-) -> Task<(TempDir, PathBuf), String> {
-    // The name comes from another device.
-    let name = output_files::portable_name(name);
+/// Writes a read-only copy, to be opened by another program.
+pub fn copy_read_only(ctx: &Context, name: &str, bytes: Vec<u8>) -> Task<DecryptedCopy, String> {
+    let name = name.to_owned();
     Task::spawn(ctx.clone(), move || {
-        let folder = match tempfile::Builder::new().prefix(COPY_PREFIX).tempdir() {
-            Ok(it) => it,
-            Err(err) => return Some(Err(not_written(&std::env::temp_dir(), &err))),
-        };
-        let path = folder.path().join(name);
-        Some(write_copy(&path, &bytes).map(|()| (folder, path)))
+        let copy = DecryptedCopy::write(&name, &bytes);
+        Some(copy.map_err(|err| not_written(&std::env::temp_dir(), &err)))
     })
-}
-
-fn write_copy(path: &Path, bytes: &[u8]) -> Result<(), String> {
-    let to_sentence = |err: io::Error| not_written(path, &err);
-    write_file(path, bytes)?;
-    output_files::mark_as_foreign(path);
-    let mut permissions = fs::metadata(path).map_err(to_sentence)?.permissions();
-    permissions.set_readonly(true);
-    fs::set_permissions(path, permissions).map_err(to_sentence)
 }
 
 /// Receives the files that would be opened or shown, in place of the desktop.
@@ -257,9 +237,6 @@ fn not_opened(path: &Path, err: &io::Error) -> String {
     let why = if is_missing { tr!("files-no-opener").to_owned() } else { err.to_string() };
     tr!("files-not-opened", path = path.display().to_string(), why = why)
 }
-
-// Not translated: the prefix of temporary folders.
-const COPY_PREFIX: &str = "muster-";
 
 /// Reads a file of at most 8 MB.
 pub fn read_small_file(path: &Path) -> Result<FileContent, String> {
@@ -334,8 +311,8 @@ mod tests {
 
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("muster-ticket.txt");
-        fs::write(&path, "an older one").unwrap();
+        std::fs::write(&path, "an older one").unwrap();
         write_file(&path, b"a ticket").unwrap();
-        assert_eq!(fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
+        assert_eq!(std::fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
     }
 }

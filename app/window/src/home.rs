@@ -15,7 +15,7 @@ use muster_core::{
     next_step::SiteStep,
     plan::dates::weekday,
     result::overview::SiteSummary,
-    setup::example,
+    setup::{example, recovery::Recovery},
     text::{i18n::tr, labels, refusal},
 };
 use muster_sync::format::bundle::Passphrase;
@@ -27,7 +27,7 @@ use crate::{
         safety::UnlockFromKeychain,
     },
     command::Effect,
-    page::{PageContext, memo::PageMemo},
+    page::{PageContext, memo::PageMemo, recovery_code::CodeDialog},
     route::Route,
     task::Task,
     theme::{self, icon},
@@ -46,6 +46,8 @@ use data::{Agenda, HomePage};
 pub struct HomeState {
     /// Workspace to remove, while the dialog asks for confirmation.
     removing: Option<WorkspaceId>,
+    /// The recovery code of that workspace, while the user takes it first.
+    code: Option<CodeDialog>,
     /// Workspace to unlock, with the passphrase typed so far.
     unlocking: Option<(WorkspaceId, String)>,
     rows: BTreeMap<WorkspaceId, PageMemo<Date, Vec<SiteSummary>>>,
@@ -203,15 +205,33 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) {
         cx.page_state.removing = None;
         return;
     }
+    if let Some((synced, mut code)) = synced.zip(cx.page_state.code.take())
+        && code.ui(ui, cx, synced, None) == DialogResult::Open
+    {
+        cx.page_state.code = Some(code);
+        return;
+    }
+    let recovery = synced.map(|it| (it, Recovery::of(it, cx.now)));
+    let offers_code = recovery.as_ref().is_some_and(|(synced, it)| it.offers_code(synced));
     let refused = synced.and_then(|it| example::may_delete(&it.workspace).err());
     let reason = refused.map(|it| refusal::headline(&it));
     let why_not = reason.as_deref();
     let result = dialog::show(ui, tr!("home-remove-dialog"), 460.0, |ui| {
-        if let Some(synced) = synced {
+        if let Some((synced, recovery)) = &recovery {
             let title = tr!("home-remove-title", name = &synced.workspace.name);
-            dialog::head(ui, &title, why_not.unwrap_or(&data::describe_loss(synced)));
+            dialog::head(ui, &title, why_not.unwrap_or(&recovery.describe_copy(synced)));
+            let losses = recovery.describe_losses(synced);
+            if why_not.is_none() && !losses.is_empty() {
+                feedback::warning_card(ui, &losses, "");
+            }
         } else {
             dialog::head(ui, tr!("home-remove-unopened"), tr!("home-remove-unopened-about"));
+        }
+        if offers_code
+            && why_not.is_none()
+            && Button::primary(tr!("safety-code-show")).ui(ui).clicked()
+        {
+            cx.page_state.code = Some(CodeDialog::default());
         }
         let remove = Button::danger(tr!("home-remove")).icon(icon::TRASH_2).why_not(why_not);
         dialog::choice(ui, Button::secondary(tr!("widgets-cancel")), remove)

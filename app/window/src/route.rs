@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use muster_base::ids::{ActionId, FrameworkHash, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::next_step::NextStep;
+use muster_intake::ask::answers::EmailedWork;
 use muster_intake::response::ReceivedResponse;
 use muster_model::{content::action::ActionOrigin, control::op::RenameTarget};
 
@@ -78,7 +79,9 @@ pub enum Route {
     /// Writes the mail with the result and the plan to those who answered or own work.
     Thank,
     /// Writes the mail with the user's answers to a facilitator.
-    EmailAnswers,
+    Email(EmailedWork),
+    /// Asks for a passphrase for the key of the workspace shown.
+    SetPassphrase,
     /// Writes the mail that brings the new relay to the members who still use the old one.
     EmailNewRelay,
     /// Opens the dialog for the email that asks colleagues to update Muster.

@@ -23,11 +23,16 @@ mod versions;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
 use muster_core::{
-    collect::{delivery, late},
+    collect::{
+        delivery::{self, EmailOffer},
+        late,
+        waiting_work::WorkStatus,
+    },
     navigation::screen::Screen,
     setup::{example, silence::Silence},
     text::{explain, i18n::tr, labels, unfinished},
 };
+use muster_intake::ask::answers::EmailedWork;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::background::BackgroundState;
 
@@ -145,6 +150,16 @@ fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     dropped_files::draw_drop_hint(ui, cx);
 }
 
+/// Keeps the user from answering again what they have answered on another computer. After a Send,
+/// its status says so.
+fn describe_other_computers(cx: &ShellContext<'_>) -> Option<String> {
+    let (synced, review) = cx.synced_workspace().zip(cx.review())?;
+    if cx.state.screen != Screen::Answer || synced.sync.deliveries.contains_key(&review.id) {
+        return None;
+    }
+    delivery::describe_other_computers(&synced.workspace, review)
+}
+
 /// Draws the most urgent notice about the window or the workspace. The next one appears once it is
 /// settled.
 fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
@@ -161,8 +176,16 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         panel.show(ui, |ui| folders::draw_banner(ui, &mut cx.for_setup(), folder));
     } else if let Some(question) = synced.and_then(|it| it.sync_questions().into_iter().next()) {
         panel.show(ui, |ui| switches::draw_banner(ui, &mut cx.for_setup(), question));
-    } else if cx.state.background == BackgroundState::Unasked
-        && synced.is_some_and(|it| it.sync.can_be_served() && !it.needs_sync_choice())
+    } else if let Some(status) = synced
+        .and_then(|it| WorkStatus::of(it, cx.state.background, cx.now))
+        .filter(|it| it.email == EmailOffer::Needed)
+    {
+        let email = tr!("delivery-work-email");
+        if panel.show(ui, |ui| feedback::next_step(ui, &status.sentence, email)).inner {
+            cx.route(Route::Email(EmailedWork::Changes));
+        }
+    } else if matches!(cx.state.background, BackgroundState::Unasked | BackgroundState::Limited)
+        && synced.is_some_and(|it| it.needs_sync() && !it.needs_sync_choice())
     {
         panel.show(ui, |ui| switches::draw_background_banner(ui, &mut cx.for_setup()));
     } else if let Some(synced) = synced.filter(|it| it.workspace.lacks_recovery_code()) {
@@ -172,6 +195,8 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         if panel.show(ui, |ui| feedback::next_step(ui, sentence, create)).inner {
             cx.route(Route::ReplaceRecoveryCode(workspace));
         }
+    } else if let Some(sentence) = describe_other_computers(cx) {
+        panel.show(ui, |ui| feedback::notice(ui, &sentence, None));
     } else if let Some(synced) = synced.filter(|_| cx.state.demo.is_some()) {
         panel.show(ui, |ui| demo::draw_banner(ui, cx, synced));
     } else if let Some(workspace) = cx.workspace()

@@ -4,7 +4,7 @@ advice-report-other = Wählen Sie ein anderes Format
 advice-report-formats = Mögliche Formate: { $formats }
 advice-report-template = Korrigieren Sie die Präsentation, oder verwenden Sie stattdessen das Design von Muster
 
-advice-no-workspace-remedy = Treten Sie mit einer Einladung bei. Eine eigene Sicherung oder eine Übergabe stellen Sie mit dem Wiederherstellungscode wieder her: `muster restore PATH`
+advice-no-workspace-remedy = Antworten Sie bei einem neuen Computer auf die E-Mail und bitten Sie um eine neue Einladung. Eine eigene Sicherung oder eine Übergabe stellen Sie mit dem Wiederherstellungscode wieder her: `muster restore PATH`
 advice-unopened = Die Daten dieser Organisation lassen sich nicht öffnen: { $why }
 advice-unopened-remedy = Möglicherweise verwendet sie ein anderes Programm. Versuchen Sie es gleich noch einmal
 advice-nothing-changed = Nichts wurde geändert
@@ -76,7 +76,7 @@ advice-store-format-remedy = Verwenden Sie die andere Version; diese lässt die 
 advice-store-foreign = Im Datenordner liegt eine Datei, die nicht von Muster ist
 advice-store-foreign-remedy = Verschieben Sie die Datei oder wählen Sie mit --data-dir einen anderen Ordner
 advice-store-busy = Ein anderer Prozess schreibt noch in die Daten dieser Organisation
-advice-store-busy-remedy = Versuchen Sie es gleich noch einmal
+advice-store-busy-remedy = Versuchen Sie es gleich noch einmal. Bleibt es dabei, schließen Sie andere Fenster von Muster
 advice-store-out-of-turn = Die letzte Änderung ist nicht gespeichert, ein Fehler im Protokoll: { $what }
 advice-store-out-of-turn-remedy = Starten Sie Muster neu; alle früheren Änderungen sind gespeichert
 advice-store-io = Laufwerksfehler: { $why }

@@ -172,11 +172,11 @@ ask-result-early = Es gibt noch kein endgültiges Ergebnis zum Weitergeben
 ask-result-early-remedy = Beenden Sie zuerst das Sammeln, und schließen Sie den Durchgang ab
 ask-result-offer = Alle informieren…
 ask-result-about = Die E-Mail nennt das Ergebnis und alle Maßnahmen mit Zuständigen und Terminen. Lesen Sie sie vor dem Senden.
-ask-relay-about = Die E-Mail enthält das neue Relay in einer Datei. Muster fragt jede Person, bevor es dieses Relay verwendet.
-ask-relay-subject = { $name }: Muster verbindet sich über ein neues Relay
+ask-relay-about = Die E-Mail enthält die Änderung in einer Datei. Muster fragt jede Person, bevor es ein neues Relay verwendet.
+ask-relay-subject = { $name }: Das Relay von Muster hat sich geändert
 ask-relay-body =
-    unser Team verbindet sich jetzt über ein neues Relay. Bitte öffnen Sie die angehängte Datei in Muster und erlauben Sie das
-    Relay, wenn Muster danach fragt. So bleibt Ihr Computer auf dem aktuellen Stand.
+    das Relay, über das sich unser Team verbindet, hat sich geändert. Bitte öffnen Sie die angehängte Datei in Muster und
+    erlauben Sie das Relay, falls Muster danach fragt. So bleibt Ihr Computer auf dem aktuellen Stand.
 ask-result-outside = Nur Mitglieder erhalten diese E-Mail. Bitte informieren Sie diese Zuständigen selbst: { $names }
 ask-state-drafted = Entwurf nicht geöffnet
 ask-state-opened = Versand nicht bestätigt
@@ -247,3 +247,4 @@ ask-update-about = Die E-Mail bittet darum, die neue Version zu installieren. Al
 ask-update-subject = { $name }: Bitte aktualisieren Sie Muster
 ask-update-body = Ich habe Muster aktualisiert, und Ihre Version kann sich mit meiner nicht abgleichen. Bitte installieren Sie die neue, und starten Sie sie einmal.
 ask-update-kept = Alle Ihre Eingaben bleiben erhalten, auch die noch nicht gesendeten.
+ask-new-computer = Wenn Sie einen neuen Computer haben, antworten Sie auf diese E-Mail, dann lade ich ihn ein.

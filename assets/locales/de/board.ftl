@@ -173,3 +173,4 @@ board-critical-ended = { $n ->
     [one] Ein kritisches Risiko ist
    *[other] { $n } kritische Risiken sind
 } nicht mehr akzeptiert
+board-no-news = { $delay }; keine Nachricht seit { $day }

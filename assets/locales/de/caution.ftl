@@ -75,3 +75,7 @@ caution-exclusions = Für { $n ->
     [one] einen Ausschluss
    *[other] { $n } Ausschlüsse
 } fehlt die vereinbarte Begründung für den Bericht
+caution-unsent = Auf einem Computer von { $names } liegen weitere Antworten, die nicht gesendet sind
+caution-unsent-means = Sie zählen erst, wenn sie dort gesendet werden.
+caution-drafts-on-device = Auf „{ $device }“ liegen Antworten, die nicht gesendet wurden
+caution-drafts-on-device-means = Sie müssen erneut gegeben werden.

@@ -135,3 +135,4 @@ collect-add-own-rest = Was sonst niemand hat
 collect-add-own-none = Ich führe nur Interviews
 collect-add-bad-address = „{ $address }“ ist keine E-Mail-Adresse
 collect-add-none-new = Alle in der Liste wurden schon hinzugefügt
+collect-more-unsent = Weitere Antworten nicht gesendet

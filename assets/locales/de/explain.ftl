@@ -483,3 +483,5 @@ explain-mark-first = { $by } hat den Gast { $name } zu Muster eingeladen; das Ge
 explain-dated = { $event } (am { $day })
 explain-refusal-invitee-removed = die Einladung endete, als die Person entfernt wurde, die sie nutzte
 explain-refusal-invitation-outdated = die Einladung galt für einen Durchgang, der abgeschlossen ist
+explain-new-computer = auf einem Computer, den { $by } am { $day } aufgenommen hat
+explain-mark-new = { $by } hat den Computer „{ $device }“ am { $day } für { $name } aufgenommen

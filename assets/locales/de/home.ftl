@@ -32,8 +32,6 @@ home-open-review = Antworten werden gesammelt
 home-revealed = In Besprechung
 home-read-only = Nur lesen
 home-lost-example = Dies ist das Beispiel. Es enthält keine Daten von Ihnen.
-home-lost-nothing = Andere Mitglieder haben alle Ihre Änderungen. Für einen erneuten Beitritt brauchen Sie eine neue Einladung.
-home-lost-folder = Die Sicherung oder der geteilte Ordner bleibt bestehen und ist womöglich die einzige vollständige Kopie. Für eine Rückkehr brauchen Sie den Wiederherstellungscode oder eine neue Einladung.
 home-lost-changes = { $n ->
     [one] { $n } Ihrer Änderungen gibt es nur hier; sie wäre endgültig verloren.
    *[other] { $n } Ihrer Änderungen gibt es nur hier; sie wären endgültig verloren.

@@ -35,3 +35,4 @@ package-check = Prüfung
 package-check-level = Erreichter Reifegrad
 package-check-seen = Beobachtung
 package-files = Dateien
+package-of-other-person = Von jemand anderem angehängt, für die Moderation des Durchgangs

@@ -124,11 +124,7 @@ people-back-means = Wenn alle Geräte verloren sind: { $name } kommt zurück wie
 people-back-words =
     Wer die Einladung hat, kann den Beitritt als { $name } anfragen. Vor der Aufnahme vergleichen Sie sechs Wörter.
 people-back-once = Die Einladung gilt 7 Tage und ist einmal verwendbar.
-people-back-marked = Die Akte eines Durchgangs nennt, wer dieses Gerät aufgenommen hat, bis { $name } es auf einem früheren bestätigt.
-people-back-warning = { $n ->
-    [one] { $name } hat noch { $n } aktives Gerät. Entfernen Sie verlorene Geräte, sonst kann der Finder künftige Änderungen lesen.
-   *[other] { $name } hat noch { $n } aktive Geräte. Entfernen Sie verlorene Geräte, sonst kann der Finder künftige Änderungen lesen.
-}
+people-back-marked = Freigaben von diesem Computer nennen, wer ihn aufgenommen hat, außer { $name } bestätigt ihn auf einem anderen.
 people-back-button = Einladung erstellen
 people-recover-means = Mit dem Code gehören Sie zur Leitung und öffnen alle Antworten. Alle Mitglieder sehen, wer zur Leitung gehört.
 people-replace-code-title = Einen neuen Wiederherstellungscode erstellen?
@@ -150,3 +146,10 @@ people-waiting-stale = Die Einladung ist älter als 60 Tage.
 people-waiting-inviter = Eingeladen von { $name }.
 people-waiting-decline = Ablehnen
 people-waiting-show = Anzeigen
+people-old-computer = Ist der frühere Computer von { $name }, „{ $device }“, nicht mehr da?
+people-old-computer-means = Wurde er ersetzt, verloren oder gelöscht, entfernen Sie ihn, damit er keine neuen Antworten erhält.
+people-old-computer-gone = Nicht mehr da
+people-old-computer-kept = Noch in Gebrauch
+people-deed-new-computer = Neuen Computer einladen
+people-new-computer-title = Neuen Computer von { $name } einladen?
+people-new-computer-means = { $name } behält die bisherigen Antworten. Nach der Aufnahme fragt Muster, ob der alte Computer noch da ist.

@@ -201,3 +201,5 @@ plan-confirm = Ist es behoben?
 plan-risk-again = Begründung oder Ende ändern
 plan-withdraw = Feststellung zurücknehmen
 plan-withdraw-about = Im freigegebenen Bericht bleibt sie stehen. Aktualisierungen und der nächste freigegebene Bericht nennen sie mit Ihrer Begründung als zurückgenommen.
+plan-old-news = Überfällige Maßnahmen von { $names } sind vielleicht erledigt: Die letzten Änderungen fehlen hier womöglich
+plan-old-news-remedy = Fragen Sie zuerst nach dem Stand

@@ -75,7 +75,7 @@ state-move-end = Jetzt ausschalten
 state-move-end-title = Das alte Relay für alle ausschalten?
 state-move-end-means = Wer es noch verwendet, braucht die Änderung dann per E-Mail. Offene Einladungen müssen Sie erneut senden.
 state-move-email = Änderung per E-Mail senden
-state-move-pending = Noch nicht alle gewechselt
+state-move-pending = Relay-Änderung nicht bei allen
 state-move-members = { $n ->
     [one] { $names } hat noch nicht zum neuen Relay gewechselt.
    *[other] { $names } haben noch nicht zum neuen Relay gewechselt.
@@ -159,3 +159,8 @@ state-copy-online-means = Ein anderer Computer nutzt eine Kopie dieser Geräteda
 state-undo-people = das Hinzufügen von Personen
 state-direct-suggested = Über das Relay { $url } Ihrer IT finden sich Ihre Computer; es sieht ihre Adressen, nie den Inhalt.
 state-direct-lan-only = Dieser Computer darf kein öffentliches Relay verwenden und gleicht daher nur im lokalen Netz ab.
+state-token-members = { $n ->
+    [one] { $names } hat das neue Token des Relays noch nicht.
+   *[other] { $names } haben das neue Token des Relays noch nicht.
+}
+state-token-invited = Laden Sie { $names } erneut ein: Frühere Einladungen enthalten das alte Token.

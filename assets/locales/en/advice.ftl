@@ -4,7 +4,7 @@ advice-report-other = Choose another format
 advice-report-formats = Available formats: { $formats }
 advice-report-template = Fix the template, or remove it to use Muster's design
 
-advice-no-workspace-remedy = Join it with an invitation. If this is your backup or a handover, restore it with the recovery code: `muster restore PATH`
+advice-no-workspace-remedy = On a new computer, reply to the email and ask for a new invitation. If this is your backup or a handover, restore it with the recovery code: `muster restore PATH`
 advice-unopened = This organisation's data can't be opened: { $why }
 advice-unopened-remedy = Another program may be using it: try again in a moment
 advice-nothing-changed = Nothing was changed
@@ -72,7 +72,7 @@ advice-store-format-remedy = Use that version; this version leaves the data unch
 advice-store-foreign = The data folder contains a file that doesn't belong to Muster
 advice-store-foreign-remedy = Move the file, or choose another folder with --data-dir
 advice-store-busy = Another process is still writing to this organisation's data
-advice-store-busy-remedy = Try again in a moment
+advice-store-busy-remedy = Try again in a moment. If it persists, close other Muster windows
 advice-store-out-of-turn = The last change was not saved: the log was asked to { $what }
 advice-store-out-of-turn-remedy = Restart Muster; all earlier changes are saved
 advice-store-io = The disk failed: { $why }

@@ -166,11 +166,11 @@ ask-result-early = There is no final result to share yet
 ask-result-early-remedy = End collecting and finish the review first
 ask-result-offer = Tell everyone…
 ask-result-about = The email gives the result, and each owner’s actions and dates. Read it before you send it.
-ask-relay-about = The email carries the new relay in a sync file. Muster asks each person before it uses that relay.
-ask-relay-subject = { $name }: Muster connects through a new relay
+ask-relay-about = The email carries the change in a sync file. Muster asks each person before it uses a new relay.
+ask-relay-subject = { $name }: Muster's relay has changed
 ask-relay-body =
-    Our team now connects through a new relay. Please open the attached file in Muster, and allow the relay when Muster asks,
-    so that your computer stays in sync.
+    The relay through which our team connects has changed. Please open the attached file in Muster, and allow the relay if
+    Muster asks, so that your computer stays in sync.
 ask-result-outside = Only members get this email. Please tell these owners yourself: { $names }
 ask-state-drafted = Draft not opened
 ask-state-opened = Not marked as sent
@@ -241,3 +241,4 @@ ask-update-about = The email asks them to install the new version. Their work is
 ask-update-subject = { $name }: please update Muster
 ask-update-body = I have updated Muster, and your version can't sync with mine. Please install the new one, and start it once.
 ask-update-kept = All that you have entered is kept, also what you haven't sent yet.
+ask-new-computer = If you have a new computer, reply to this email, and I will invite it.

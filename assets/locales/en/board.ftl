@@ -170,3 +170,4 @@ board-critical-ended = { $n ->
     [one] One critical risk is
    *[other] { $n } critical risks are
 } no longer accepted
+board-no-news = { $delay }; no news since { $day }

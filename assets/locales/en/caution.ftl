@@ -76,3 +76,7 @@ caution-exclusions = { $n ->
     [one] One exclusion has
    *[other] { $n } exclusions have
 } no agreed reason for the report
+caution-unsent = Further answers are on a computer of { $names }, and not sent
+caution-unsent-means = They don't count until they are sent there.
+caution-drafts-on-device = “{ $device }” has answers that weren't sent
+caution-drafts-on-device-means = They have to be given again.

@@ -135,3 +135,4 @@ collect-add-own-rest = What no one else has
 collect-add-own-none = I only interview
 collect-add-bad-address = “{ $address }” isn't an email address
 collect-add-none-new = Everyone in the list was already added
+collect-more-unsent = More answers not sent

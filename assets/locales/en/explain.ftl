@@ -485,3 +485,5 @@ explain-mark-first = { $by } invited the guest { $name } to Muster; the device �
 explain-dated = { $event } on { $day }
 explain-refusal-invitee-removed = the invitation ended when its holder was removed
 explain-refusal-invitation-outdated = the invitation was for a review that is finished
+explain-new-computer = on a computer that { $by } added on { $day }
+explain-mark-new = { $by } added the computer “{ $device }” for { $name } on { $day }

@@ -24,3 +24,4 @@ files-not-opened-remedy = Open it from your file manager
 files-no-opener = this desktop has no program that opens files (xdg-open)
 files-task-failed = An internal error stopped this task. You can save a support report in Settings
 files-name-answers-from = Answers from { $name }
+files-name-changes-from = Changes from { $name }

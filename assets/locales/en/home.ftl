@@ -31,8 +31,6 @@ home-open-review = Collecting
 home-revealed = Discussing
 home-read-only = Read-only
 home-lost-example = This is the example. It contains none of your data.
-home-lost-nothing = Other members have all your changes. To rejoin, you need a new invitation.
-home-lost-folder = Its backup or shared folder stays as it is, and may be the only complete copy. To come back, you need the recovery code or a new invitation.
 home-lost-changes = { $n ->
     [one] { $n } change of yours exists only here and would be lost permanently.
    *[other] { $n } changes of yours exist only here and would be lost permanently.

@@ -35,3 +35,4 @@ package-check = Check
 package-check-level = Level found
 package-check-seen = Observation
 package-files = Files
+package-of-other-person = Attached by someone else, for those who run the review

@@ -123,11 +123,7 @@ people-back-title = Invite { $name } again?
 people-back-means = For a member who lost every device: { $name } returns with the same identity and all their answers.
 people-back-words = Anyone with the invitation can ask to join as { $name }. You compare six words before you accept.
 people-back-once = The invitation is valid for 7 days and one use.
-people-back-marked = A review's record will say that you added this device, until { $name } approves it on an earlier one.
-people-back-warning = { $n ->
-    [one] { $name } has { $n } active device. Remove any lost device, or anyone who finds it can read future changes.
-   *[other] { $name } has { $n } active devices. Remove any lost device, or anyone who finds it can read future changes.
-}
+people-back-marked = Signatures from that computer say who added it, unless { $name } approves it on another.
 people-back-button = Create the invitation
 people-recover-means = The code makes you an owner and opens all answers. All members can see who is an owner.
 people-replace-code-title = Create a new recovery code?
@@ -149,3 +145,10 @@ people-waiting-stale = The invitation is more than 60 days old.
 people-waiting-inviter = Invited by { $name }.
 people-waiting-decline = Decline
 people-waiting-show = Show
+people-old-computer = Is { $name }'s earlier computer, “{ $device }”, gone?
+people-old-computer-means = If it was replaced, lost or wiped, remove it, so that it gets no new answers.
+people-old-computer-gone = It's gone
+people-old-computer-kept = Still in use
+people-deed-new-computer = Invite a new computer
+people-new-computer-title = Invite { $name }'s new computer?
+people-new-computer-means = { $name } keeps their earlier answers. Once you have accepted it, Muster asks whether the old computer is gone.

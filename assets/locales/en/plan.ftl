@@ -201,3 +201,5 @@ plan-confirm = Is it fixed?
 plan-risk-again = Change the reason or end
 plan-withdraw = Withdraw the finding
 plan-withdraw-about = The signed report keeps it. Updates and the next signed report list it as withdrawn, with your reason.
+plan-old-news = Overdue actions of { $names } may be done: their latest changes may not be here
+plan-old-news-remedy = Ask them for the status first

@@ -75,7 +75,7 @@ state-move-end = Turn off now
 state-move-end-title = Turn off the old relay for everyone?
 state-move-end-means = Colleagues who still use it then need the change by email. Open invitations have to be sent again.
 state-move-email = Email the change
-state-move-pending = Not everyone has moved
+state-move-pending = Not everyone has the relay change
 state-move-members = { $n ->
     [one] { $names } hasn't moved to the new relay yet.
    *[other] { $names } haven't moved to the new relay yet.
@@ -159,3 +159,8 @@ state-copy-online-means = Another computer uses a copy of this device's data. Qu
 state-undo-people = adding people
 state-direct-suggested = Your IT department's relay { $url } helps your computers find each other; it sees their addresses, never the content.
 state-direct-lan-only = This computer may not use a public relay, so it syncs only on the local network.
+state-token-members = { $n ->
+    [one] { $names } doesn't have the relay's new token yet.
+   *[other] { $names } don't have the relay's new token yet.
+}
+state-token-invited = Invite { $names } again: earlier invitations have the old token.

@@ -22,6 +22,12 @@ pub enum Caution {
     UnsubmittedCount(Vec<MemberId>),
     /// These members haven't submitted, and their further answers won't count after the closing.
     UnsubmittedAtClosing(Vec<MemberId>),
+    /// These members have sent answers, and have further ones in drafts.
+    UnsentAnswers(Vec<MemberId>),
+    /// These people have sent answers to only some of their questions.
+    PartlyAnswered(Vec<MemberId>),
+    /// This device has drafts, which never count once it is revoked.
+    DraftsOnDevice(DeviceId),
     /// These [invited people](crate::snapshot::Workspace::invited_people) aren't admitted yet.
     StillInvited(Vec<String>),
     /// These members have two answers to one question. The one that counts now stays.

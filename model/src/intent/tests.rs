@@ -48,6 +48,7 @@ impl TestWorkspace {
             events: Vec::new().into(),
             marks: BTreeMap::new(),
             names_over_time: BTreeMap::new(),
+            news: crate::snapshot::news::DeviceNews::default(),
             invites: BTreeMap::new(),
             requests: BTreeMap::new(),
             frameworks: BTreeMap::new(),

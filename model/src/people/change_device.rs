@@ -39,6 +39,9 @@ impl Intent for RevokeDevice {
         workspace.may(Permission::RevokeDevice(device))?;
         let mut cautions = vec![Caution::Revocation(device)];
         cautions.extend(workspace.lacks_changes().then_some(Caution::ChangesMissing));
+        if workspace.news.unsent.contains_key(&device) {
+            cautions.push(Caution::DraftsOnDevice(device));
+        }
         if device == workspace.device {
             cautions.push(Caution::ThisDevice);
         }

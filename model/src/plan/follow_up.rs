@@ -214,8 +214,13 @@ impl Intent for RecordUpdate {
         let mut dossiers = (*workspace.reports.heads).clone();
         dossiers.retain(|id, _| [review.assessment, workspace.planned_in(review)].contains(id));
         let newest = workspace.newest_review(review).id;
-        let update =
-            SavedUpdate { day: context.today, version: review.version(), newest, dossiers };
+        let update = SavedUpdate {
+            day: context.today,
+            version: review.version(),
+            newest,
+            dossiers,
+            last_heard: workspace.news.last_heard.clone(),
+        };
         let key = FollowUpKey::Update(review.id, context.now);
         Ok(prepare_follow_up(context, review.assessment, key, Some(FollowUpValue::Update(update))))
     }

@@ -111,11 +111,35 @@ fn unfinished_answers(workspace: &Workspace, review: &Review) -> Vec<Caution> {
     invited.extend(requests.map(|it| it.name.clone()));
     let mut cautions = Vec::from_iter(about(invited, Caution::StillInvited));
     if review.state == ReviewState::Open {
+        cautions.extend(incomplete_submissions(workspace, review));
         cautions.extend(about(review.members_with_conflicts(), Caution::UndecidedAnswers));
     }
     let unavailable = workspace.members_with_unavailable_answers(review);
     cautions.extend(about(unavailable, Caution::UnavailableAnswers));
     cautions
+}
+
+/// Returns cautions about the people who seem to be done, because they have sent something.
+fn incomplete_submissions(workspace: &Workspace, review: &Review) -> Vec<Caution> {
+    let awaited = workspace.awaited_members(review);
+    let mut unsent = Vec::new();
+    let mut partial = Vec::new();
+    for lane in review.lanes.values().filter(|it| !awaited.contains(&it.member)) {
+        let member = lane.member;
+        // Guests are left to the user, who records their answers.
+        let can_go_on = workspace.me != Some(member)
+            && !workspace.is_guest(member)
+            && workspace.may_be_assigned(member).is_ok()
+            && workspace.shows_progress(review, lane);
+        let framework = workspace.framework_of(review).filter(|_| can_go_on);
+        if !workspace.devices_with_drafts(review, member).is_empty() {
+            unsent.push(member);
+        } else if framework.is_some_and(|it| review.progress_of(it, member).unanswered() > 0) {
+            partial.push(member);
+        }
+    }
+    let unsent = about(unsent, Caution::UnsentAnswers);
+    unsent.into_iter().chain(about(partial, Caution::PartlyAnswered)).collect()
 }
 
 #[cfg(test)]

@@ -204,11 +204,14 @@ impl Workspace {
         answers_in_drafts(review.secrecy, self.my_role()) || self.has_drafts(review)
     }
 
-    /// Returns the number of the user's answers in each running review in which they have begun,
-    /// and have sent nothing.
+    /// Counts the user's unsent answers in each running review with drafts. Until the first Send,
+    /// that is their progress.
     pub fn unsent_counts(&self) -> BTreeMap<ReviewId, usize> {
         let count = |review: &Arc<Review>| {
-            let lane = review.lanes.get(&self.me?).filter(|it| it.submitted.is_none())?;
+            let lane = review.lanes.get(&self.me?)?;
+            if lane.submitted.is_some() {
+                return Some((review.id, lane.drafts.as_ref()?.questions.len()));
+            }
             let framework = self.framework_of(review)?;
             let mut questions = review.questions_of(framework, lane.member);
             if questions.is_empty() {

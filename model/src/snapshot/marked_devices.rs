@@ -4,7 +4,11 @@ use muster_base::ids::DeviceId;
 use muster_scoring::answer::AnswerVersion;
 
 use super::{Review, Workspace};
-use crate::control::fold::DeviceMark;
+use crate::control::{
+    Member,
+    fold::{DeviceMark, MarkReason},
+    op::DeviceCard,
+};
 
 /// Use of a marked device in a review.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,14 +44,34 @@ impl Workspace {
         mark.is_first && marks.all(|it| it.is_first || it.other_holder().is_none())
     }
 
-    /// Returns the uses in `review` of marked devices that another member could hold. Answers that
-    /// can't be read here aren't found.
+    /// Returns whether `mark` is on a member's new computer: a colleague admitted it, and no device
+    /// remains that could approve it. That is an ordinary event, which nothing warns of.
+    pub fn is_new_computer(&self, mark: &DeviceMark) -> bool {
+        let mut devices = self.members.get(&mark.member).into_iter().flat_map(Member::own_devices);
+        matches!(mark.reason, MarkReason::AdmittedBy(_))
+            && !mark.is_first
+            && devices.all(|it| self.marks.contains_key(&it.device))
+    }
+
+    /// Returns the other devices of the member to whom `device` belongs, if a colleague admitted it.
+    /// They may be gone.
+    pub fn devices_replaced_by(&self, device: DeviceId) -> Vec<&DeviceCard> {
+        let mark = self.marks.get(&device).filter(|it| it.other_holder().is_some());
+        let member = mark.and_then(|it| self.members.get(&it.member));
+        member.into_iter().flat_map(Member::own_devices).filter(|it| it.device != device).collect()
+    }
+
+    /// Returns the uses in `review` of marked devices that another member could hold, other than
+    /// [new computers](Self::is_new_computer). Answers that can't be read here aren't found.
     ///
     /// Of an [uncontested](Self::is_uncontested) device only signatures are listed: its inviter
     /// could record any answer for the guest anyway, but couldn't sign for them.
     pub fn marked_devices_in<'a>(&'a self, review: &'a Review) -> Vec<MarkedDeviceUse<'a>> {
         let mut uses = Vec::new();
-        for (device, mark) in self.marks.iter().filter(|(_, it)| it.other_holder().is_some()) {
+        for (device, mark) in &self.marks {
+            if mark.other_holder().is_none() || self.is_new_computer(mark) {
+                continue;
+            }
             let mut answers =
                 review.lanes.get(&mark.member).into_iter().flat_map(|it| it.counted.values());
             let mut signatures = self.sign_off(review.id).into_iter().flat_map(|it| &it.signatures);

@@ -132,6 +132,8 @@ impl Workspace {
                 workspace.restore_version(review, number)?;
                 workspace.plans.extend(report.read_plans());
                 workspace.rewind(review, report);
+                // It reads the same on every device.
+                workspace.news.last_heard.clear();
                 if self.follows_later_review(review, report) {
                     shown.checks = workspace.keep_list_of(self, review, number - 1);
                 }
@@ -144,6 +146,7 @@ impl Workspace {
                 workspace.restore_version(review, update.version)?;
                 workspace.plans.extend(report.read_plans());
                 workspace.rewind(review, report);
+                workspace.news.last_heard.clone_from(&update.last_heard);
                 workspace.hide_later_results(review);
                 shown.past = Some(report.clone());
             }

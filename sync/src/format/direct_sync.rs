@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use muster_base::{ids::InviteId, time::Timestamp};
+use muster_base::{
+    ids::{DeviceId, EnvelopeId, InviteId},
+    time::Timestamp,
+};
 use muster_model::control::op::DirectRoute;
 use serde::{Deserialize, Serialize};
 
@@ -46,6 +49,8 @@ pub struct RelayMove {
     pub from: Vec<DirectSync>,
     /// The invitations that were made before the change.
     pub earlier_invites: BTreeSet<InviteId>,
+    /// The operation and its author, if only the relay's token is new.
+    pub new_token: Option<(DeviceId, EnvelopeId)>,
 }
 
 impl RelayMove {

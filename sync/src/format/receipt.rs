@@ -177,8 +177,7 @@ pub struct Receipt {
     /// The format that the device writes.
     #[serde(default = "implied_format")]
     pub format: u8,
-    /// The number of answers in each review in which the device's user has begun, and has sent
-    /// nothing.
+    /// The [number of unsent answers](Workspace::unsent_counts) in each review with drafts.
     #[serde(default)]
     pub unsent: BTreeMap<ReviewId, usize>,
 }

@@ -36,7 +36,8 @@ use super::{
 };
 use crate::{format::keys::identity::Identity, transport::net::ProxyUrl};
 
-/// Time between two searches for old outgoing mails, and between attempts at unfinished steps.
+/// Time between two searches for old outgoing mails, and between attempts at unfinished steps or
+/// a network that didn't start.
 const CLEAN_UP_INTERVAL: Duration = Duration::from_mins(1);
 /// Time between two looks for a new proxy setting, and for a network that another process has given
 /// up.
@@ -58,6 +59,8 @@ pub(super) struct NodeActor {
     proxy: Option<ProxyUrl>,
     /// The keys of the unread workspaces.
     unread: BTreeMap<WorkspaceId, Identity>,
+    /// The keys of those that failed to open because another process has their log.
+    in_use: BTreeMap<WorkspaceId, Identity>,
     loading: Loading,
     /// Whether a log was read since the networks were last started.
     has_new_workspaces: bool,
@@ -88,6 +91,7 @@ impl NodeActor {
             failed_to_open: Vec::new(),
             unfinished: Vec::new(),
             unread: BTreeMap::new(),
+            in_use: BTreeMap::new(),
             loading,
             has_new_workspaces: false,
             state_sender,
@@ -177,6 +181,9 @@ impl NodeActor {
         if self.clean_up.take_due(self.context.now()) {
             self.remove_old_outgoing_mails();
             self.retry_unfinished_steps();
+            for open in self.open_workspaces.values_mut() {
+                open.retry_network().await;
+            }
         }
         let now = clock::now();
         let was_suspended = clock::was_suspended(self.last_tick, now);

@@ -120,6 +120,15 @@ impl NodeHandle {
         .await
     }
 
+    /// Tries the workspaces again that are [in use](super::state::UnopenedWorkspace::is_in_use).
+    pub async fn retry_workspaces_in_use(&self) -> Result<(), CommandError> {
+        self.run(|actor| {
+            actor.retry_workspaces_in_use();
+            Ok(())
+        })
+        .await
+    }
+
     /// Reads changes of other processes on this data directory.
     pub async fn refresh(&self) -> Result<(), CommandError> {
         self.run_async(|actor| Box::pin(actor.refresh())).await

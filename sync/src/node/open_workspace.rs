@@ -16,7 +16,9 @@ mod erasure;
 mod folders;
 mod introductions;
 mod joining;
+mod key_replacement;
 mod network;
+mod news;
 mod peer_holdings;
 mod receipts;
 mod records;
@@ -152,6 +154,7 @@ pub(super) struct OpenWorkspace {
     connected_holdings: BTreeMap<DeviceId, ConnectedHoldings>,
     /// Submissions of the user that are in a saved bundle.
     exported_submissions: BTreeSet<EnvelopeId>,
+    own_work: deliveries::OwnWork,
     /// The newest receipt of each other device.
     receipts: BTreeMap<DeviceId, Receipt>,
     /// Devices whose entry in `receipts` isn't stored yet.
@@ -225,6 +228,7 @@ impl OpenWorkspace {
             last_seen: BTreeMap::new(),
             connected_holdings: BTreeMap::new(),
             exported_submissions: BTreeSet::new(),
+            own_work: deliveries::OwnWork::default(),
             receipts: BTreeMap::new(),
             unsaved_receipts: BTreeSet::new(),
             own_receipt: None,
@@ -263,6 +267,8 @@ impl OpenWorkspace {
         self.files.update_references(&self.workspace);
         self.continue_erasure();
         self.store_name();
+        self.store_inheritance();
+        self.update_news();
         self.synced = Arc::new(self.current_state());
         Ok(())
     }
@@ -515,6 +521,8 @@ impl OpenWorkspace {
         let folders = self.folder_statuses();
         let sync = SyncState {
             deliveries: self.deliveries(&peers, &folders),
+            waiting_work: self.waiting_work(&peers, &folders),
+            safety: self.precautions.to_state(&self.replica, self.devices_with_everything(&peers)),
             waiting_replies: self.replica.waiting_replies(),
             joining: self.join_status(&folders),
             mode: self.mode,
@@ -528,7 +536,6 @@ impl OpenWorkspace {
             lacking_files: self.devices_lacking_files(),
             peers,
             folders,
-            safety: self.precautions.to_state(&self.replica),
             pending_erasures: self.pending_erasures(),
             read_only: self.read_only.clone(),
             repair_notice: self.repair_notice.clone(),

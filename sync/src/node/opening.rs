@@ -156,6 +156,7 @@ pub(super) fn replace_locked_key(
     let old_key = std::fs::read(dir.key_path()).map_err(unusable)?;
     folder::write_durably(&dir.locked_key_path(), &old_key).map_err(unusable)?;
     SqliteStore::replace_with(&dir.log_path(), &valid, &store::SalvagedLog::default())?;
+    folder::remove_if_exists(&dir.unsaved_text_path()).map_err(unusable)?;
     identity.set_passphrase(&dir.key_path(), None)?;
     open_workspace(dir, identity)
 }

@@ -21,7 +21,10 @@ use muster_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use self::{delivery::Delivery, unfinished::UnfinishedStep};
+use self::{
+    delivery::{Delivery, WaitingWork},
+    unfinished::UnfinishedStep,
+};
 use super::command::{CommandError, FolderSummary};
 use crate::{
     format::{
@@ -108,6 +111,8 @@ pub struct UnopenedWorkspace {
     /// Whether it is locked with a passphrase that the system's keychain holds, and the user
     /// doesn't know.
     pub needs_keychain: bool,
+    /// Whether it would open, or be repaired, if no other process had its log open.
+    pub is_in_use: bool,
 }
 
 impl UnopenedWorkspace {
@@ -126,9 +131,11 @@ pub struct SyncedWorkspace {
 }
 
 impl SyncedWorkspace {
-    /// Returns the number of changes and drafts that would be lost with this device.
-    pub fn work_only_here(&self) -> usize {
-        self.sync.only_here.saturating_add(self.workspace.draft_count())
+    /// Returns whether a process in the background has anything to do for it. One that the user has
+    /// left counts only until the others know.
+    pub fn needs_sync(&self) -> bool {
+        let has_left = self.workspace.device_exit.is_some() && self.sync.only_here == 0;
+        self.sync.can_be_served() && !has_left && self.removal_reporter().is_none()
     }
 
     /// Returns whether the user is asked how to sync before they invite the first other device.
@@ -275,6 +282,8 @@ pub struct SyncState {
     /// Whereabouts of the user's submissions in open reviews, and of late ones that can still be
     /// accepted.
     pub deliveries: BTreeMap<ReviewId, Delivery>,
+    /// The user's ticks, comments and signatures, until a facilitator has them.
+    pub waiting_work: Option<WaitingWork>,
     /// Devices that ask to join, and whose answers are on this device.
     pub waiting_replies: Vec<DeviceId>,
     /// Reason why the workspace is read-only, if so.
@@ -324,8 +333,7 @@ impl Handouts {
 }
 
 impl SyncState {
-    /// Returns the number of answers that wait on a device of `member`, if they have sent none in
-    /// `review`.
+    /// Returns the progress of `member` in `review` on their devices, if they have sent nothing.
     pub fn unsent_count(&self, review: &Review, member: MemberId) -> usize {
         if review.state == ReviewState::Closed
             || review.lanes.get(&member).is_some_and(|it| it.submitted.is_some())
@@ -349,11 +357,18 @@ impl SyncState {
         self.mode != NetworkMode::Off || self.folders.iter().any(works)
     }
 
+    /// Returns whether the network should run, and didn't start. It is tried again every minute.
+    pub fn has_failed_to_go_online(&self) -> bool {
+        let is_busy = self.network_problem == Some(CommandError::NetworkBusy.to_string());
+        self.mode != NetworkMode::Off
+            && self.address.is_none()
+            && self.network_problem.is_some()
+            && !is_busy
+    }
+
     /// Returns the state of this device's way to others over the network.
     pub fn route(&self) -> Route {
-        let is_busy = self.network_problem == Some(CommandError::NetworkBusy.to_string());
-        let has_no_socket = self.address.is_none() && self.network_problem.is_some() && !is_busy;
-        if self.mode == NetworkMode::Off || has_no_socket {
+        if self.mode == NetworkMode::Off || self.has_failed_to_go_online() {
             return Route::Missing;
         }
         match self.relay_status {
@@ -428,6 +443,8 @@ pub struct SafetyState {
     pub closed_to_code: BTreeSet<ReviewId>,
     /// Steps that were taken on this device.
     pub steps_taken: BTreeSet<SafetyStep>,
+    /// Other devices that had all envelopes and attached files of this one at their last report.
+    pub complete_devices: BTreeSet<DeviceId>,
 }
 
 /// A precaution that is taken only once.

@@ -131,7 +131,7 @@ fn respondents_can_read_each_other_only_after_the_reveal() {
     assert!(refused.code == 1 && !refused.err.contains("--yes"), "rights come first: {refused:?}");
     let undecided = ana.run(&["--offline", "review", "end"]);
     assert_eq!(undecided.code, 3, "Ana did not submit: {undecided:?}");
-    assert!(undecided.err.contains("Ana") && !undecided.err.contains("Ben"), "{undecided:?}");
+    assert!(undecided.err.contains("Not sent or not delivered: Ana."), "{undecided:?}");
     ana.ok(&["--offline", "review", "end", "--yes"]);
     ben.sync_with(ana);
     cleo.sync_with(ben);

@@ -15,12 +15,12 @@ use crate::support::devices::{Device, FRAMEWORK, Team, copy_folder};
 
 const QUESTION: &str = "staffing.capacity";
 
-pub(super) fn beside(device: &Device, name: &str) -> String {
+pub(crate) fn beside(device: &Device, name: &str) -> String {
     device.dir.with_file_name(name).to_str().unwrap().to_owned()
 }
 
 /// Lets `name` join the workspace of `ana` by file, with all questions of the open review.
-pub(super) fn join_by_file(ana: &Device, name: &str) -> Device {
+pub(crate) fn join_by_file(ana: &Device, name: &str) -> Device {
     let device = Device::new(ana.dir.with_file_name(name));
     let ticket = ana.ok(&["--offline", "invite", name, "--out=-", "--dimensions", "all"]);
     let request = beside(ana, &format!("{name}.request"));
@@ -31,7 +31,7 @@ pub(super) fn join_by_file(ana: &Device, name: &str) -> Device {
 }
 
 /// Returns Ana, who runs a blind review, and Ben, who joined by file and has no network.
-pub(super) fn ana_and_ben() -> (TempDir, Device, Device) {
+pub(crate) fn ana_and_ben() -> (TempDir, Device, Device) {
     let folder = tempfile::tempdir().unwrap();
     let ana = Device::new(folder.path().join("ana"));
     ana.create_org("Harbour", "Ana");
@@ -49,7 +49,7 @@ fn export_for(device: &Device, recipient: &str) -> String {
 }
 
 /// Returns `saved`, `sent` or `delivered`.
-pub(super) fn state(device: &Device) -> String {
+pub(crate) fn state(device: &Device) -> String {
     device.json(&["status"])["delivery"]["state"].as_str().unwrap().to_owned()
 }
 
@@ -127,7 +127,7 @@ fn a_request_to_sign_and_a_signature_by_file_are_named_until_they_have_arrived()
     assert!(!ben.ok(&["status"]).contains("may need"));
     // A network that never reached Ana doesn't bring her the signature.
     let signed = ben.run(&["--bind", "127.0.0.1", "review", "sign"]);
-    assert!(signed.err.contains("Ana may need your signature as a file"), "{signed:?}");
+    assert!(signed.err.contains("haven't reached Ana yet"), "{signed:?}");
 
     ana.ok(&["import", &export_for(&ben, "Ana")]);
     assert!(!ana.ok(&["status"]).contains("may need"));
@@ -257,7 +257,7 @@ fn a_shared_folder_sends_answers_and_a_backup_does_not() {
 
     ben.ok(&["answer", QUESTION, "3"]);
     let submitted = ben.ok(&["send"]);
-    assert!(submitted.contains("You're done: Ana's Muster"), "{submitted}");
+    assert!(submitted.contains("in the shared folder. 45 questions have no answer"), "{submitted}");
     ana.ok(&["status"]);
     assert_eq!(state(&ben), "delivered");
 }

@@ -10,7 +10,7 @@ use crate::support::devices::{Device, read_files};
 
 const QUESTION: &str = "staffing.capacity";
 
-fn hand_over(from: &Device, to: &Device) {
+pub(crate) fn hand_over(from: &Device, to: &Device) {
     to.ok(&["import", &from.export_bundle("changes")]);
 }
 
@@ -103,23 +103,6 @@ fn the_member_list_names_those_who_lack_a_removal() {
 }
 
 #[test]
-fn a_member_without_sync_is_told_to_send_a_file_for_her_finished_action() {
-    let (_folder, ana, ben) = ana_and_ben();
-    ana.ok(&["answer", QUESTION, "1"]);
-    ana.ok(&["action", "add", "Hire a deputy", "--about", QUESTION, "--owner", "Ben"]);
-    ana.ok(&["review", "end", "--yes"]);
-    ana.ok(&["review", "finish", "--yes"]);
-    hand_over(&ana, &ben);
-    let is_told = || ben.ok(&["status"]).contains("Ana may need a file to see what you have done");
-    assert!(!is_told());
-    ben.ok(&["action", "edit", "Hire a deputy", "--status", "done"]);
-    assert!(is_told());
-    hand_over(&ben, &ana);
-    hand_over(&ana, &ben);
-    assert!(!is_told());
-}
-
-#[test]
 fn an_invitation_asks_for_the_recovery_code_until_it_is_saved_elsewhere() {
     let folder = tempfile::tempdir().unwrap();
     let ana = Device::new(folder.path().join("ana"));
@@ -191,7 +174,7 @@ fn the_files_of_a_declined_person_and_of_an_erased_draft_are_deleted() {
     ana.ok(&["resolve", "Eve", "--decline"]);
     ben.ok(&["answer", QUESTION, "--erase-note", "--yes"]);
     assert!(!has_large_file(&ana.dir) && !has_large_file(&ben.dir));
-    assert!(ben.run(&["org", "delete", "Harbour"]).err.contains("1 of your changes"));
+    assert!(ben.run(&["org", "delete", "Harbour"]).err.contains("1 answer that you haven't sent"));
 }
 
 #[test]

@@ -47,6 +47,7 @@ fn attach(device: &Device, name: &str, length: usize) {
 fn email_answers(device: &Device, inbox: &Path) -> Vec<String> {
     device.ok(&["send"]);
     let case = EmailAnswers {
+        work: muster_intake::ask::answers::EmailedWork::Answers,
         workspace: Arc::clone(&device.snapshot().workspace),
         review: device.review(),
         recipient: Contact { name: "Ana".to_owned(), address: String::new() },
@@ -120,7 +121,7 @@ fn a_damaged_foreign_or_outdated_attachment_gets_one_sentence_and_changes_nothin
         muster: The file was not made for this device.
         If this device joined only recently, ask for a new file. If it was a member before, it may have been removed: ask an owner.
         muster: There is no such organisation on this device.
-        Join it with an invitation. If this is your backup or a handover, restore it with the recovery code: `muster restore PATH`.
+        On a new computer, reply to the email and ask for a new invitation. If this is your backup or a handover, restore it with the recovery code: `muster restore PATH`.
         For “Harbour” the file brought nothing new
         Next: `muster answer` asks your questions.
     "]].assert_eq(&said);

@@ -71,6 +71,35 @@ fn a_device_that_an_owner_admitted_is_named_in_the_record() {
 }
 
 #[test]
+fn a_new_computer_raises_no_doubt_but_its_signature_says_who_admitted_it() {
+    let (team, new) = admit_device_for_ben();
+    let ana = &team.ana;
+    ana.ok(&["--offline", "member", "remove", "--device", &ana.laptop_id("Ben"), "--yes"]);
+    new.sync_with(ana);
+    new.ok(&["answer", "S3", "5"]);
+    new.ok(&["--offline", "send"]);
+    new.sync_with(ana);
+    ana.ok(&["review", "end", "--yes"]);
+    assert!(!ana.finish_cautions().contains("device"));
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "sign", "--ask", "Ben"]);
+    new.sync_with(ana);
+    new.ok(&["review", "sign"]);
+    new.sync_with(ana);
+
+    for output in [ana.page(), ana.report()] {
+        assert!(output.contains("Ben (on a computer that Ana added on"), "{output}");
+    }
+    for output in [ana.page(), ana.report(), ana.ok(&["result"])] {
+        for doubt in ["unconfirmed", "came from", "may have come", "approved"] {
+            assert!(!output.contains(doubt), "{doubt}: {output}");
+        }
+    }
+    let sheet = crate::result::reports::deliverables::export(ana, "csv", &[]);
+    assert_eq!(sheet.matches("from a device that Ana added").count(), 1, "{sheet}");
+}
+
+#[test]
 fn a_device_that_its_member_approves_loses_its_mark() {
     let (team, spare) = admit_device_for_ben();
     let Team { ana, ben, .. } = &team;

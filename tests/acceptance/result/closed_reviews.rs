@@ -135,7 +135,7 @@ fn closed_review() -> Team {
     }
     ben.sync_with(ana);
     cleo.sync_with(ana);
-    ana.ok(&["review", "end"]);
+    ana.ok(&["review", "end", "--yes"]);
     ana.ok(&["agree", QUESTION, "3", "--kind", "agreed"]);
     ana.ok(&["review", "finish", "--yes"]);
     ben.sync_with(ana);

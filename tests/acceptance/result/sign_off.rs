@@ -30,7 +30,7 @@ fn revealed_review() -> Team {
     }
     ben.sync_with(ana);
     cleo.sync_with(ana);
-    ana.ok(&["review", "end"]);
+    ana.ok(&["review", "end", "--yes"]);
     ana.ok(&["review", "sign", "--ask", "Ben", "me"]);
     ben.sync_with(ana);
     cleo.sync_with(ana);

@@ -205,7 +205,7 @@ fn damage_and_repair(command: &str, expected: &str) {
 }
 
 #[test]
-fn a_backup_is_suggested_once_when_the_first_review_is_finished() {
+fn a_backup_is_suggested_by_the_status_and_once_when_the_first_review_is_finished() {
     let (_folder, ana, _code) = lone_consultant();
     let is_quiet = |command: &[&str]| {
         let CommandOutput { out, err, .. } = ana.run(command);
@@ -213,11 +213,12 @@ fn a_backup_is_suggested_once_when_the_first_review_is_finished() {
             .iter()
             .all(|it| !out.contains(it) && !err.contains(it))
     };
-    assert!(is_quiet(&["member", "add", "Dora", "--area", "management"]) && is_quiet(&["status"]));
+    assert!(is_quiet(&["member", "add", "Dora", "--area", "management"]));
+    assert!(ana.ok(&["status"]).contains("is on this device only"));
     ana.ok(&["answer", "S1", "2"]);
     let finished = ana.run(&["review", "finish", "--yes"]);
     assert!(finished.err.contains(ADVICE), "{finished:?}");
-    assert!(is_quiet(&["status"]));
+    assert!(is_quiet(&["result"]));
     assert!(ana.ok(&["doctor"]).contains("note   key: The key of “Harbour” is a plain file"));
 }
 

@@ -228,10 +228,7 @@ fn the_code_replaces_a_forgotten_passphrase_only_on_request() {
     let output = ana.run_with_input(&code, &restore);
     assert_eq!(output.code, 0, "{output:?}");
     assert!(ana.ok(&["answer", "S1"]).contains("after the backup"));
-    // The old key had locked the device's settings too.
-    assert!(ana.ok(&["status"]).contains("muster folder add"));
-    ana.ok(&["folder", "add", shared.to_str().unwrap()]);
-    assert!(!ana.ok(&["status"]).contains("muster folder add"));
+    assert_eq!(ana.snapshot().sync.folders[0].path, shared);
 }
 
 #[test]

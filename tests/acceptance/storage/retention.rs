@@ -7,7 +7,7 @@ use serde_json::json;
 
 use crate::{
     collect::evidence::{attach, stored_files},
-    support::devices::{Team, read_files},
+    support::devices::{Device, Team, read_files},
 };
 
 #[test]
@@ -52,6 +52,33 @@ fn the_notes_of_a_finished_review_are_erased_on_every_device() {
         "copies of the data are left"
     );
     assert!(team.cleo.timeline().contains("erased the notes of"));
+}
+
+#[test]
+fn replaced_notes_are_erased_in_one_order_when_their_author_sees_the_finish() {
+    let team = Team::new(&[]);
+    let Team { ana, ben, cleo, .. } = &team;
+    ana.promote(&["Cleo"]);
+    for device in [ben, cleo] {
+        device.sync_with(ana);
+        for note in ["the boss is the problem", "harsh words", "needs a deputy"] {
+            device.ok(&["answer", "S1", "2", "--note", note]);
+            device.sync_with(ana);
+        }
+    }
+    let orders = |device: &Device| device.snapshot().workspace.erasure_count();
+    assert_eq!(orders(ana), 0);
+    ana.ok(&["review", "finish", "--yes"]);
+    let signed = ana.json(&["result"])["fingerprint"].clone();
+    let verified = ana.json(&["verify"]);
+    for device in [ben, cleo, ben, cleo] {
+        device.sync_with(ana);
+    }
+    assert_eq!(orders(ana), 2);
+    assert_eq!(ana.json(&["result"])["fingerprint"], signed);
+    assert_eq!(ana.json(&["verify"])["problems"], verified["problems"]);
+    let shown = ana.ok(&["discuss", "S1"]);
+    assert!(shown.matches("needs a deputy").count() >= 2 && !shown.contains("harsh"), "{shown}");
 }
 
 #[test]

@@ -368,6 +368,14 @@ impl Team {
     }
 }
 
+/// Returns the seeds of a test's generated histories. `MUSTER_HISTORIES` replaces their `usual`
+/// number, and `MUSTER_SEED` sets the first.
+pub(crate) fn seeds(usual: u64) -> std::ops::Range<u64> {
+    let read = |name: &str| std::env::var(name).ok().and_then(|it| it.parse::<u64>().ok());
+    let first = read("MUSTER_SEED").unwrap_or(0);
+    first..first + read("MUSTER_HISTORIES").unwrap_or(usual)
+}
+
 /// Copies a folder with its content.
 pub(crate) fn copy_folder(from: &Path, to: &Path) {
     fs::create_dir_all(to).unwrap();

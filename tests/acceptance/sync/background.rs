@@ -19,7 +19,7 @@ impl Home {
     fn with_background() -> Self {
         let home = Self(tempfile::tempdir().unwrap());
         fs::create_dir(home.0.path().join("shared")).unwrap();
-        home.run(&["init", "Harbour", "--me", "Ana", "--short"]);
+        home.run(&["init", "Harbour", "--me", "Ana"]);
         home.run(&["folder", "add", "shared"]);
         assert!(!home.has_login_entry(), "no command starts it unasked");
         home.run(&["config", "background", "on"]);
@@ -45,9 +45,17 @@ impl Home {
         fs::rename(self.0.path().join("new"), self.0.path().join(path)).unwrap();
     }
 
-    fn set_last_use(&self, days_ago: u64) {
-        let last_use = muster_sync::node::clock::now().0 - days_ago * 86_400_000;
-        self.write(".local/share/muster/background", &last_use.to_string());
+    fn set_day_of_consent(&self, days_from_now: i64) {
+        let now = muster_sync::node::clock::now().0;
+        let time = now.checked_add_signed(days_from_now * 86_400_000).unwrap();
+        self.write(".local/share/muster/background", &time.to_string());
+    }
+
+    /// Makes the process read its files and the data again.
+    fn restart_turn(&self) {
+        let window = Turn::for_foreground(&self.data_dir());
+        wait_until(|| !self.is_locked("serve.lock"));
+        drop(window);
     }
 
     fn run(&self, args: &[&str]) -> String {
@@ -102,12 +110,43 @@ fn it_pauses_for_a_window_runs_once_and_leaves_nothing_when_it_is_turned_off() {
 }
 
 #[test]
-fn it_ends_a_month_after_the_last_use() {
+fn no_clock_ends_it() {
     let home = Home::with_background();
-    home.run(&["review", "edit", "--due", "2020-01-31", "--yes"]);
-    home.set_last_use(30);
+    home.run(&["answer", "L1", "2"]);
+    home.run(&["review", "finish", "--yes"]);
+    for days in [-400, 400] {
+        home.set_day_of_consent(days);
+        home.restart_turn();
+        wait_until(|| home.is_locked("serve.lock"));
+        assert_eq!(home.run(&["config", "background"]), "on\n");
+        assert!(home.has_login_entry());
+    }
+}
+
+#[test]
+fn a_consent_for_a_month_lasts_while_a_review_is_open() {
+    let home = Home::with_background();
+    fs::remove_file(home.data_dir().join("background.lasting")).unwrap();
+    home.set_day_of_consent(-100);
+    home.restart_turn();
+    wait_until(|| home.is_locked("serve.lock"));
+    assert!(home.run(&["doctor"]).contains("on only while a review is open"));
+    home.run(&["answer", "L1", "2"]);
+    home.run(&["review", "finish", "--yes"]);
     home.wait_until_gone();
-    assert_eq!(home.run(&["config", "background"]), "off\n");
+}
+
+#[test]
+fn a_fault_is_remembered_until_sync_works_again() {
+    let home = Home::with_background();
+    let fault = home.data_dir().join("background.fault");
+    let [shared, away] = ["shared", "away"].map(|it| home.0.path().join(it));
+    fs::rename(&shared, &away).unwrap();
+    home.restart_turn();
+    wait_until(|| fault.exists());
+    fs::rename(&away, &shared).unwrap();
+    home.restart_turn();
+    wait_until(|| !fault.exists());
 }
 
 #[test]
@@ -132,18 +171,6 @@ fn disabling_the_login_entry_turns_it_off() {
     fs::write(home.login_entry(), entry + "\nHidden=true\n").unwrap();
     wait_until(|| !home.is_locked("background.lock"));
     assert_eq!(home.run(&["config", "background"]), "off\n");
-}
-
-#[test]
-fn a_due_date_keeps_it_on_duty_for_at_most_ninety_days() {
-    let home = Home::with_background();
-    let due = muster_system::local_time::today().plus_days(200).to_string();
-    home.run(&["review", "edit", "--due", &due, "--yes"]);
-    wait_until(|| home.data_dir().join("background.needed").exists());
-    home.set_last_use(89);
-    assert_eq!(home.run(&["config", "background"]), "on\n");
-    home.set_last_use(90);
-    home.wait_until_gone();
 }
 
 #[test]

@@ -29,7 +29,7 @@ use muster_sync::{
 use muster_world::{rng::SeededRng, run_in_parallel};
 use tempfile::TempDir;
 
-use crate::support::devices::{Device, FRAMEWORK, copy_folder};
+use crate::support::devices::{Device, FRAMEWORK, copy_folder, seeds};
 
 const NAMES: [&str; 5] = ["Ana", "Fay", "Ben", "Cleo", "Dan"];
 /// Number of histories if `MUSTER_HISTORIES` isn't set.
@@ -270,9 +270,7 @@ async fn play_history(team: &Path, seed: u64) -> Result<(), String> {
 
 #[test]
 fn five_devices_show_the_same_after_random_offline_changes() {
-    let read = |name: &str| std::env::var(name).ok().and_then(|it| it.parse::<u64>().ok());
-    let first = read("MUSTER_SEED").unwrap_or(0);
-    let seeds = first..first + read("MUSTER_HISTORIES").unwrap_or(HISTORIES);
+    let seeds = seeds(HISTORIES);
     let team = create_team();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().unwrap();
     let failures: Vec<String> = runtime.block_on(async {

@@ -154,6 +154,32 @@ fn those_at_the_old_relay_are_named_and_an_email_brings_them_the_new_one() {
 }
 
 #[test]
+fn those_without_a_new_token_are_named_until_they_report_it() {
+    let team = Team::with_ben();
+    let Team { ana, ben, .. } = &team;
+    ana.create_assessment("five-dimensions", "Security");
+    ana.ok(&["review", "open", "2026 H1", "--open", "--assign", "me=all"]);
+    let enter = |token: &str| {
+        let command = ["--offline", "config", "sync", "https://127.0.0.1:1", "--token", "-"];
+        let output = ana.run_with_input(token, &command);
+        assert_eq!(output.code, 0, "{output:?}");
+        output.out + &output.err
+    };
+    enter("first");
+    ana.sync_with(ben);
+    ana.invite(&["Cleo", "--dimensions", "staffing"]);
+    let said = enter("second");
+    assert!(said.contains("Ben doesn't have the relay's new token"), "{said}");
+    assert!(said.contains("Invite Cleo again") && !said.contains("old relay"), "{said}");
+
+    let written = ana.json(&["--offline", "ask", "--new-relay", "--out", &team.folder("emails")]);
+    ben.ok(&["--offline", "import", written["files"][0]["file"].as_str().unwrap()]);
+    assert_eq!(ben.snapshot().sync.switches.direct, ana.snapshot().sync.switches.direct);
+    ana.sync_with(ben);
+    assert!(!ana.ok(&["--offline", "status"]).contains("Ben doesn't have"));
+}
+
+#[test]
 fn a_member_is_asked_for_the_folder_and_leaves_it_when_it_is_turned_off() {
     let team = Team::with_ben();
     let ana = &team.ana;

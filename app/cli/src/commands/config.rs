@@ -167,9 +167,7 @@ fn read(session: &CliSession, key: Key) -> Result<String, Failure> {
             .proxy
             .as_ref()
             .map_or_else(|| "system".to_owned(), ProxyUrl::to_string),
-        Key::Background => {
-            if session.background() == BackgroundState::On { "on" } else { "off" }.to_owned()
-        }
+        Key::Background => if session.background().is_on() { "on" } else { "off" }.to_owned(),
         Key::Me => ProfileText::Name.read(dir).unwrap_or_default(),
         Key::Email => ProfileText::Email.read(dir).unwrap_or_default(),
         Key::PreparedBy => ProfileText::Author.read(dir).unwrap_or_default(),
@@ -228,7 +226,7 @@ fn set_background(session: &CliSession, value: &str) -> Result<(), Failure> {
         return Err(Failure::Failed(advice::on_forbidden_background()));
     }
     if consent == Consent::Given
-        && !session.node_state().workspaces.values().any(|it| it.sync.can_be_served())
+        && !session.node_state().workspaces.values().any(|it| it.needs_sync())
     {
         return Err(Failure::failed(
             "There is nothing to sync yet",

@@ -235,7 +235,8 @@ async fn check_safety(session: &CliSession) -> Vec<HealthFinding> {
                 findings.push(bad_finding("backup", headline).with_remedy(remedy));
             }
         }
-        let safety = WorkspaceSafety { synced, location: &location };
+        let safety =
+            WorkspaceSafety { synced, location: &location, now: muster_sync::node::clock::now() };
         for it in safety.findings() {
             let text = it.describe(&synced.workspace.name);
             let finding = match it {
@@ -247,9 +248,11 @@ async fn check_safety(session: &CliSession) -> Vec<HealthFinding> {
                 }
                 SafetyFinding::CodeNotWrittenDown
                 | SafetyFinding::OnlyHere
+                | SafetyFinding::NoCopy
                 | SafetyFinding::BackupBehind(_)
                 | SafetyFinding::BackupPartial(..)
                 | SafetyFinding::BackupForOwner(_)
+                | SafetyFinding::BackupOnThisComputer(_)
                 | SafetyFinding::BackedUp(_) => good_finding("backup", text),
             };
             findings.push(finding.with_remedy(crate::shared::safety::remedy(&it, safety)));

@@ -34,7 +34,8 @@ use crate::{
 /// No file says who answered what. Readers can check a PDF file with `muster verify`.
 ///
 /// A .zip file has the full report without its participants, a table of ratings and checks, and the
-/// attachments, named by question. Their content is unchanged, and may name people.
+/// files of checks and of your own answers and interviews, named by question. Their content is
+/// unchanged, and may name people. Other people's files go only with --with.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  muster report board.pdf\n  muster report review.docx --full\n  muster report meeting.pptx\n  muster report audit.zip --dry-run"

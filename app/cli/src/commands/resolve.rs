@@ -199,7 +199,7 @@ async fn decide(
     })?;
     let workspace = &session.synced_workspace()?.workspace;
     if let WaitingSubject::Request { device } = item.subject {
-        waiting::note_admission(workspace, device, out)?;
+        waiting::settle_admission(session, workspace, device, out).await?;
     }
     waiting::reminders(workspace).iter().try_for_each(|it| out.note(it))?;
     out.json(json!({ "settled": item, "accepted": !args.decline }))

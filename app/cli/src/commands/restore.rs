@@ -5,6 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::restore::{Restore, RestoreSummary},
     text::{advice, i18n::tr},
@@ -137,6 +138,7 @@ pub(super) async fn run(
         allows_old_code: args.old_code,
         device,
     };
+    let locked = session.node_state().unopened.clone();
     let outcome = match session.run(&Restore(request), UserConsent::Missing).await {
         Err(Failure::Command(err @ CommandError::Restore(RestoreError::WhichOwner(_)))) => {
             return Err(Failure::decision(
@@ -152,6 +154,10 @@ pub(super) async fn run(
         restored => restored?,
     };
     out.describe(&outcome)?;
+    let id = outcome.facts.workspace;
+    if locked.iter().any(|it| it.locked == Some(id) && !it.needs_keychain) {
+        renew_passphrase(session, id, out).await?;
+    }
     let restored = session.node_state().workspaces.get(&outcome.facts.workspace).cloned();
     let synced = safety::finish_backup(session, restored.ok_or(CommandError::NoWorkspace)?).await;
     safety::print_status(session, &synced, out)?;
@@ -159,6 +165,24 @@ pub(super) async fn run(
         advise_revocation(&synced.workspace, &outcome.facts, out)?;
     }
     out.json(outcome)
+}
+
+/// Asks for a passphrase for the key that has replaced one with a forgotten passphrase.
+async fn renew_passphrase(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    if out.can_ask() {
+        let protected = match files::read_new_passphrase() {
+            Ok(new) => session.node().protect(workspace, Some(new)).await.map_err(Failure::from),
+            Err(failure) => Err(failure),
+        };
+        // The restore has succeeded in any case.
+        let Err(failure) = protected else { return Ok(()) };
+        drop(out.print_failure(&failure));
+    }
+    out.note("The new key has no passphrase yet. Set one with `muster org protect passphrase`.")
 }
 
 /// Reads the bundle or parses the address. This comes first, so that no code is typed in vain.

@@ -7,6 +7,7 @@ use muster_core::{
         status::{RespondentStatus, ReviewStatus},
     },
     people::{assignment::LeftOut, members, team},
+    setup::recovery::Recovery,
     text::{explain, labels},
 };
 use muster_model::{
@@ -45,6 +46,8 @@ struct Status<'a> {
     #[serde(flatten)]
     review: Option<ReviewStatus<'a>>,
     delivery: Option<AnswerDelivery>,
+    /// A copy that has everything and opens, and what no copy has.
+    recovery: Recovery,
     warnings: Vec<String>,
 }
 
@@ -56,6 +59,7 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
         name: &workspace.name,
         review: None,
         delivery: None,
+        recovery: Recovery::of(&synced, clock::now()),
         warnings: explain::describe_notes(workspace),
     };
     status.warnings.extend(synced.sync.read_only.iter().map(|why| format!("Read-only: {why}")));

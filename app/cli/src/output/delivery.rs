@@ -4,7 +4,10 @@ use std::path::Path;
 
 use muster_base::ids::MemberId;
 use muster_core::{
-    collect::delivery::{self, AnswerStatus, DeliveryNote, EmailOffer, ResultPart},
+    collect::{
+        delivery::{self, AnswerStatus, DeliveryNote, EmailOffer},
+        waiting_work::WorkStatus,
+    },
     import::file_kind::FileKind,
     setup::{silence::Silence, updates},
     text::labels,
@@ -61,24 +64,31 @@ pub(crate) fn export_arguments(
     format!("export {file_name}{option}")
 }
 
-/// Describes where the user's submission in `review` is, or else who needs a file with the result.
-/// Names the commands that take it further.
+/// Describes where the user's submission in `review` and their other work are, and who needs a file
+/// with a request to sign. Names the commands that take them further.
 pub(crate) fn describe(
     synced: &SyncedWorkspace,
     review: &Review,
     background: BackgroundState,
 ) -> Option<String> {
-    describe_submission(synced, review, background).or_else(|| describe_result(synced, review))
+    let submission = describe_submission(synced, review, background)
+        .or_else(|| delivery::describe_other_computers(&synced.workspace, review));
+    let parts = [submission, describe_work(synced, background), describe_request(synced, review)];
+    parts.into_iter().flatten().reduce(|all, it| format!("{all}\n{it}"))
 }
 
-fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
-    let note = delivery::describe_unsent_result(synced, review)?;
-    let stem = match ResultPart::of(&synced.workspace, review)? {
-        ResultPart::Request => "result",
-        ResultPart::Signature => "signature",
-        ResultPart::DoneWork => "actions",
-    };
-    Some(with_command(&synced.workspace, &note, stem))
+fn describe_work(synced: &SyncedWorkspace, background: BackgroundState) -> Option<String> {
+    let WorkStatus { work, sentence, email } = WorkStatus::of(synced, background, clock::now())?;
+    if email != EmailOffer::Needed {
+        return Some(sentence);
+    }
+    let command = export_command(&synced.workspace, Some(work.delivery.facilitator), "changes");
+    Some(format!("{sentence}\nSend them by email: {command}"))
+}
+
+fn describe_request(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
+    let note = delivery::describe_unsent_request(synced, review)?;
+    Some(with_command(&synced.workspace, &note, "result"))
 }
 
 fn describe_submission(
@@ -97,9 +107,12 @@ fn describe_submission(
             format!("{headline}. {sentence}")
         }
         // `muster export` can't know how its file travels.
-        Some(EmailOffer::Again) => format!(
-            "Your answers are in a file for {name}. Once you have sent it, there is nothing more to do."
-        ),
+        Some(EmailOffer::Again) => {
+            let rest = delivery::describe_other_computers(&synced.workspace, review);
+            let rest =
+                rest.as_deref().unwrap_or("Once you have sent it, there is nothing more to do.");
+            format!("Your answers are in a file for {name}. {rest}")
+        }
         Some(EmailOffer::Needed) => {
             let command = export_command(&synced.workspace, Some(facilitator), "answers");
             let retry = if synced.sync.mode == NetworkMode::Off {
@@ -158,14 +171,17 @@ pub(crate) fn describe_changes(
                         .workspace
                         .reviews
                         .get(review)
-                        .and_then(|it| describe(synced, it, background)),
+                        .and_then(|it| describe_submission(synced, it, background)),
                 );
             }
+        }
+        if synced.sync.waiting_work != old.sync.waiting_work {
+            lines.extend(describe_work(synced, background));
         }
         for review in synced.workspace.current_reviews() {
             let was = old.workspace.reviews.get(&review.id).map(|it| progress(&old.workspace, it));
             if was != Some(progress(&synced.workspace, review)) {
-                lines.extend(describe_result(synced, review));
+                lines.extend(describe_request(synced, review));
             }
         }
     }
@@ -181,7 +197,7 @@ fn progress<'a>(workspace: &'a Workspace, review: &Review) -> impl PartialEq + u
             sign_off.signatures.iter().map(|it| it.op).collect::<Vec<_>>(),
         )
     });
-    (ResultPart::of(workspace, review), review.state, signed)
+    (review.state, signed)
 }
 
 /// Returns `saved`, `sent` or `delivered` with the facilitator; `None` if no submission in `review`

@@ -33,7 +33,7 @@ use crate::{
     shared::{
         area::{ShareChoices, ShareOptions},
         invitation::{RoleArgument, read_ticket},
-        network, safety,
+        network,
     },
 };
 
@@ -90,7 +90,6 @@ pub(crate) async fn invite(
     // Otherwise a valid invitation could be made whose ticket is lost.
     file.map_or(Ok(()), |it| check_replaceable(it, workspace, &terms.name))?;
     prepare_network(session, &synced, consent, out).await?;
-    safety::hand_over_code(session, &synced, out).await?;
     let implied = team::describe_implied(workspace, &terms.implied);
     for mut ticket in session.node().make_tickets(workspace.id, edits, vec![terms]).await? {
         ticket.reply_to = ProfileText::Email.read(session.data_dir()).unwrap_or_default();

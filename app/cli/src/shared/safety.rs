@@ -2,23 +2,26 @@
 
 use std::{path::Path, sync::Arc};
 
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::safety::{
         SafetyFinding, WorkspaceSafety, check_code_file, describe_keychain_failure,
-        is_code_overdue, shows_code_before_inviting,
+        usual_backup_folder,
     },
     tr,
 };
 use muster_sync::{
     format::keys::identity::RecoverySecret,
-    node::state::{SafetyStep, SyncedWorkspace},
-    transport::folder::FolderKind,
+    node::{
+        clock,
+        state::{SafetyStep, SyncedWorkspace},
+    },
 };
 use muster_system::{data_location::DataLocation, keychain};
 
 use crate::{
     arguments::files::{self, Overwrite},
-    output::{CliOutput, end_sentence, failure::Failure},
+    output::{CliOutput, end_sentence, failure::Failure, quote_for_shell},
     session::CliSession,
 };
 
@@ -41,12 +44,13 @@ pub(crate) fn remedy(finding: &SafetyFinding, safety: WorkspaceSafety<'_>) -> &'
         SafetyFinding::BackupPartial(..) => {
             "If this device is lost before then, they have to be given again"
         }
-        SafetyFinding::OnlyHere => ADD_BACKUP,
+        SafetyFinding::OnlyHere | SafetyFinding::NoCopy => ADD_BACKUP,
         SafetyFinding::PlainKey if safety.needs_passphrase() => SET_PASSPHRASE,
         SafetyFinding::PlainKey => PROTECT_KEY,
         SafetyFinding::BackupFailed(..)
         | SafetyFinding::BackupBehind(_)
         | SafetyFinding::BackupForOwner(_)
+        | SafetyFinding::BackupOnThisComputer(_)
         | SafetyFinding::BackedUp(_)
         | SafetyFinding::InCloud(_) => finding.outside_remedy().unwrap_or_default(),
     }
@@ -61,7 +65,7 @@ fn describe(finding: &SafetyFinding, safety: WorkspaceSafety<'_>) -> String {
     }
 }
 
-/// Brings a backup that is behind up to date, so that the status needn't promise it for later.
+/// Brings a folder that is behind up to date, so that the status needn't promise it for later.
 /// Returns the new state.
 pub(crate) async fn finish_backup(
     session: &CliSession,
@@ -69,8 +73,7 @@ pub(crate) async fn finish_backup(
 ) -> Arc<SyncedWorkspace> {
     let id = synced.workspace.id;
     let mut folders = synced.sync.folders.iter();
-    let is_behind =
-        folders.any(|it| it.kind == FolderKind::Backup && !it.is_current && it.problem.is_none());
+    let is_behind = folders.any(|it| !it.is_current && it.problem.is_none());
     if is_behind && session.node().exchange_folders(id).await.is_ok() {
         return session.node_state().workspaces.get(&id).cloned().unwrap_or(synced);
     }
@@ -83,7 +86,11 @@ pub(crate) fn note_portable_key(
     synced: &SyncedWorkspace,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let safety = WorkspaceSafety { synced, location: &DataLocation::of(session.data_dir()) };
+    let safety = WorkspaceSafety {
+        synced,
+        location: &DataLocation::of(session.data_dir()),
+        now: clock::now(),
+    };
     if safety.needs_passphrase() {
         out.note(describe(&SafetyFinding::PlainKey, safety))?;
     }
@@ -97,81 +104,102 @@ pub(crate) fn print_status(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let location = DataLocation::of(session.data_dir());
-    let Some(safety) = WorkspaceSafety::of(synced, &location) else { return Ok(()) };
-    if is_code_overdue(synced) {
-        remind_of_code(out)?;
-    }
+    let Some(safety) = WorkspaceSafety::of(synced, &location, clock::now()) else { return Ok(()) };
     let mut findings = safety.status();
-    // The keychain is tried at the end of this command, which says so if that fails.
-    findings
-        .retain(|it| *it != SafetyFinding::PlainKey || !safety.is_due(SafetyStep::KeyProtection));
+    // The steps at the end of this command say so if they fail.
+    if safety.is_due(SafetyStep::KeyProtection) {
+        findings.retain(|it| *it != SafetyFinding::PlainKey);
+    }
+    if safety.is_due(SafetyStep::Code) {
+        findings.retain(|it| *it != SafetyFinding::CodeNotWrittenDown);
+    }
     findings.iter().try_for_each(|it| out.line(describe(it, safety)))
 }
 
-/// Takes the steps that are due after a command: explains backups, and moves the key into the
-/// keychain. The command has succeeded, so only a failure to print is an error.
+/// Takes the steps that are due after a command: hands over the recovery code, explains backups, and
+/// moves the key into the keychain.
 pub(crate) async fn take_due_steps(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let location = DataLocation::of(session.data_dir());
-    let node_state = session.node_state();
-    let workspaces = node_state.workspaces.values();
-    for safety in workspaces.filter_map(|it| WorkspaceSafety::of(it, &location)) {
-        let workspace = &safety.synced.workspace;
-        if safety.is_due(SafetyStep::Advice)
-            && session.node().note_safety_step(workspace.id, SafetyStep::Advice).await.is_ok()
+    // Other organisations wait for a command of their own, unless this one has just made them.
+    let named = session.synced_workspace().ok().map(|it| it.workspace.id);
+    let initial = session.initial_state();
+    let mut ids: Vec<WorkspaceId> = session.node_state().workspaces.keys().copied().collect();
+    ids.retain(|id| named == Some(*id) || !initial.workspaces.contains_key(id));
+    for id in ids {
+        let current = || session.node_state().workspaces.get(&id).cloned();
+        let Some(before) = current() else { continue };
+        let Some(safety) = WorkspaceSafety::of(&before, &location, clock::now()) else { continue };
+        let is_taken =
+            safety.is_due(SafetyStep::Code) && hand_over_code(session, &before, out).await?;
+        let Some(synced) = current() else { continue };
+        let safety = WorkspaceSafety { synced: &synced, ..safety };
+        if (safety.is_due(SafetyStep::Advice) || is_taken && safety.offers_backup_with_code())
+            && session.node().note_safety_step(id, SafetyStep::Advice).await.is_ok()
         {
-            out.note("Next, keep a backup: `muster folder add PATH --backup`.")?;
+            advise_backup(session, out).await?;
         }
         if safety.is_due(SafetyStep::KeyProtection)
-            && let Err(err) =
-                keychain::protect(session.node(), session.data_dir(), workspace.id).await
+            && let Err(err) = keychain::protect(session.node(), session.data_dir(), id).await
         {
             tracing::info!(%err, "the key stays a plain file");
-            out.note(format!("{}. {CHOOSE_PROTECTION}.", describe_keychain_failure(&err)))?;
+            if safety.is_at_stake() {
+                out.note(format!("{}. {CHOOSE_PROTECTION}.", describe_keychain_failure(&err)))?;
+            }
         }
     }
     Ok(())
 }
 
-fn remind_of_code(out: &mut CliOutput) -> Result<(), Failure> {
-    out.note(format!("{} {GET_CODE}.", tr!("safety-code-overdue")))
+/// Names the command for a backup, with the folder of the user's other organisations.
+async fn advise_backup(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+    session.node().load_all().await?;
+    let folder = usual_backup_folder(&session.node_state()).map(quote_for_shell);
+    let folder = folder.as_deref().unwrap_or("PATH");
+    let option =
+        session.workspace_name().map(|it| format!(" --org {}", quote_for_shell(Path::new(it))));
+    let option = option.unwrap_or_default();
+    out.note(format!("Next, keep a backup: `muster folder add {folder} --backup{option}`."))
 }
 
-/// Shows the recovery code while only this device has it. A script gets a reminder instead, because
-/// its output may be logged.
+/// Shows the recovery code while only this device has it, and returns whether the user has taken it.
+/// A script gets a warning instead, because its output may be logged.
 pub(crate) async fn hand_over_code(
     session: &CliSession,
     synced: &SyncedWorkspace,
     out: &mut CliOutput,
-) -> Result<(), Failure> {
-    if !shows_code_before_inviting(synced) {
-        return Ok(());
-    }
+) -> Result<bool, Failure> {
     let workspace = &synced.workspace;
     let Some(code) = session.node().kept_recovery_code(workspace.id).await?.map(|it| it.to_text())
     else {
-        return Ok(());
+        return Ok(false);
     };
+    let warning = format!("{} {GET_CODE}.", tr!("safety-code-overdue"));
     if !out.can_ask() {
-        return remind_of_code(out);
+        return out.note(warning).map(|()| false);
     }
     out.note(format!("Your recovery code:\n  {code}\n{}", tr!("safety-code-about")))?;
     loop {
-        let typed = out.ask("Type “done” once you have it, or the path of a file on a USB stick or in a cloud drive. Enter skips:")?;
+        // The command has done its work, so the end of the input is no failure.
+        let Ok(typed) = out.ask("Type “done” once you have copied it, or the path of a file on a USB drive or in a cloud folder:") else {
+            return out.note(warning).map(|()| false);
+        };
         let file = Path::new(&typed);
-        if typed.is_empty() {
-            return remind_of_code(out);
-        } else if file.components().count() > 1 {
-            check_code_path(session, synced, file)?;
-            write_code_file(file, &code, &workspace.name, out)?;
-            break;
-        } else if typed.eq_ignore_ascii_case("done") {
+        if typed.eq_ignore_ascii_case("done") {
             break;
         }
+        if file.components().count() > 1 {
+            let checked = check_code_path(session, synced, file);
+            match checked.and_then(|()| write_code_file(file, &code, &workspace.name, out)) {
+                Ok(()) => break,
+                Err(failure) => drop(out.print_failure(&failure)),
+            }
+        }
     }
-    Ok(session.node().erase_recovery_code(workspace.id).await?)
+    session.node().erase_recovery_code(workspace.id).await?;
+    Ok(true)
 }
 
 /// Refuses an existing file, and one beside the data that the recovery code opens.

@@ -2,13 +2,18 @@
 
 use muster_base::ids::DeviceId;
 use muster_core::{
+    caution::describe_caution,
     people::waiting::waiting_items,
-    text::{news, removals},
+    text::{i18n::tr, news, removals},
 };
-use muster_model::{control::fold::DisputeState, snapshot::Workspace};
+use muster_model::{
+    control::fold::DisputeState, intent::Caution, people::RevokeDevice, rights::Permission,
+    snapshot::Workspace,
+};
 
 use crate::{
     output::{CliOutput, failure::Failure},
+    session::{self, CliSession},
     shared::member_table::warn_of_namesakes,
 };
 
@@ -27,33 +32,36 @@ pub(crate) fn reminders(workspace: &Workspace) -> Vec<String> {
     dispute.into_iter().chain(waiting).map(|it| format!("{it}. See `muster resolve`.")).collect()
 }
 
-/// Points out the other devices of the member who was let in with `device`, their namesakes, and a
-/// review that they missed.
-pub(crate) fn note_admission(
+/// Asks about the earlier computers of the member who was let in with `device`, and points out their
+/// namesakes and a review that they missed.
+pub(crate) async fn settle_admission(
+    session: &CliSession,
     workspace: &Workspace,
     device: DeviceId,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let notes = [
-        list_earlier_devices(workspace, &device),
-        news::describe_missed_assignment(workspace, device),
-    ];
-    notes.into_iter().flatten().chain(warn_of_namesakes(workspace)).try_for_each(|it| out.note(it))
-}
-
-/// Returns a note with the other devices of the member who was let in with `device`, in case one of
-/// them is lost.
-fn list_earlier_devices(workspace: &Workspace, device: &DeviceId) -> Option<String> {
-    let mut members = workspace.members.values();
-    let member = members.find(|it| it.devices.iter().any(|card| card.device == *device))?;
-    let earlier = member.own_devices().filter(|it| it.device != *device);
-    let earlier: Vec<String> =
-        earlier.map(|it| format!("“{}” ({})", it.name, it.device.short())).collect();
-    (!earlier.is_empty()).then(|| {
-        format!(
-            "{} also has {}. Is one of them lost? `muster member remove --device ID`",
-            member.name,
-            earlier.join(", ")
-        )
-    })
+    let name = workspace.device_of_member(device).map_or("", |(member, _)| &member.name);
+    for earlier in workspace.devices_replaced_by(device) {
+        let question = tr!("people-old-computer", name = name, device = &earlier.name);
+        let revoke = RevokeDevice(earlier.device);
+        let may_ask =
+            out.can_ask() && workspace.may(Permission::RevokeDevice(earlier.device)).is_ok();
+        if !may_ask {
+            let id = earlier.device.short();
+            out.note(format!("{question} Then remove it: `muster member remove --device {id}`"))?;
+            continue;
+        }
+        let changeset = session::prepare(workspace, &revoke)?;
+        for caution in
+            changeset.cautions().iter().filter(|it| !matches!(it, Caution::Revocation(_)))
+        {
+            out.note(format!("{}.", describe_caution(workspace, caution).headline))?;
+        }
+        if out.ask(format!("{question} [y/N]")).is_ok_and(|it| it.to_lowercase().starts_with('y')) {
+            session.commit_confirmed(workspace.id, changeset).await?;
+            out.line(format!("“{}” of {name} was removed", earlier.name))?;
+        }
+    }
+    let missed = news::describe_missed_assignment(workspace, device);
+    missed.into_iter().chain(warn_of_namesakes(workspace)).try_for_each(|it| out.note(it))
 }

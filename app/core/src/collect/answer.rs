@@ -146,7 +146,7 @@ impl<'a> AskedQuestion<'a> {
         let Self { workspace, review, .. } = self;
         let answer = version.answer.as_deref();
         let mut author = labels::respondent_name(workspace, review, member, answer);
-        if let Some(mark) = workspace.mark_of(version) {
+        if let Some(mark) = workspace.mark_of(version).filter(|it| !workspace.is_new_computer(it)) {
             let origin =
                 marked_devices::describe_origin(mark, &|it| labels::member_name(workspace, it));
             author = format!("{author} ({origin})");

@@ -1,12 +1,11 @@
-//! The way of the user's submitted answers to a facilitator, the way of signatures, and the replies
-//! that a bundle calls for.
+//! The way of the user's submitted answers to a facilitator, the way of requests to sign, and the
+//! replies that a bundle calls for.
 
 use muster_base::{
     ids::{DeviceId, MemberId},
     time::Timestamp,
 };
 use muster_model::{
-    content::action::ActionState,
     control::{Member, ReviewState},
     rights::Permission,
     snapshot::{Review, Workspace},
@@ -15,7 +14,7 @@ use muster_sync::{
     format::address::NetworkMode,
     node::state::{
         Route, SyncQuestion, SyncState, SyncedWorkspace,
-        delivery::{Delivery, DeliveryStage, is_facilitator},
+        delivery::{Delivery, DeliveryStage},
     },
     replica::BundleSummary,
     store::KeyProtection,
@@ -107,6 +106,41 @@ pub fn describe_delivery(
     background: BackgroundState,
     now: Timestamp,
 ) -> Option<AnswerStatus> {
+    let mut status = describe_stage(synced, review, background, now)?;
+    if let Some(elsewhere) = describe_other_computers(&synced.workspace, review) {
+        let stage = synced.sync.deliveries.get(&review.id)?.stage;
+        // These stages would say that the user is done.
+        if matches!(
+            stage,
+            DeliveryStage::Delivered | DeliveryStage::InFolder | DeliveryStage::InBundle
+        ) {
+            status.sentence.clear();
+        }
+        status.sentence = labels::join_filled(&[&status.sentence, &elsewhere], " ");
+    }
+    Some(status)
+}
+
+/// Names the user's other computers that have drafts in `review`.
+pub fn describe_other_computers(workspace: &Workspace, review: &Review) -> Option<String> {
+    let devices = workspace.devices_with_drafts(review, workspace.me?);
+    let cards = devices.into_iter().filter_map(|it| workspace.device_of_member(it));
+    let names: Vec<String> = cards.map(|(_, it)| tr!("labels-quoted", text = &it.name)).collect();
+    (!names.is_empty()).then(|| tr!("delivery-other-computer", devices = names.join(", ")))
+}
+
+/// Returns whether Muster goes on trying to deliver after the window is closed. The background
+/// process can't ask for a passphrase.
+pub(super) fn keeps_trying(sync: &SyncState, background: BackgroundState) -> bool {
+    background.is_on() && sync.safety.key != KeyProtection::Passphrase
+}
+
+fn describe_stage(
+    synced: &SyncedWorkspace,
+    review: &Review,
+    background: BackgroundState,
+    now: Timestamp,
+) -> Option<AnswerStatus> {
     let SyncedWorkspace { workspace, sync } = synced;
     let Delivery { facilitator, stage } = *sync.deliveries.get(&review.id)?;
     let me = workspace.own_member().filter(|it| it.id != facilitator)?;
@@ -125,9 +159,7 @@ pub fn describe_delivery(
             Some(EmailOffer::Needed),
         );
     }
-    // The background process can't ask for a passphrase.
-    let keeps_trying =
-        background == BackgroundState::On && sync.safety.key != KeyProtection::Passphrase;
+    let keeps_trying = keeps_trying(sync, background);
     match stage {
         DeliveryStage::Saved | DeliveryStage::InUnusedFolder | DeliveryStage::WithColleague(_) => {
             let stops = (!keeps_trying).then(|| describe_missing_background(background, name));
@@ -232,14 +264,17 @@ fn why_stuck(
     })
 }
 
-/// Returns whether answers or a request to join that have waited `since` then count as stuck.
-pub(crate) fn has_waited_too_long(since: Timestamp, now: Timestamp) -> bool {
+/// Returns whether work, a request to join or a fault that has lasted `since` then counts as stuck.
+pub fn has_waited_too_long(since: Timestamp, now: Timestamp) -> bool {
     now.0.saturating_sub(since.0) >= MAX_WAIT_MS
 }
 
 /// Names a problem with the relay that another network won't cure.
 fn describe_closed_relay(sync: &SyncState) -> Option<String> {
     let problem = sync.relay_status.problem();
+    if problem == Some(RelayProblem::Token) {
+        return Some(tr!("delivery-old-token").to_owned());
+    }
     let problem =
         problem.filter(|it| matches!(it, RelayProblem::Forbidden | RelayProblem::Version))?;
     Some(format!("{}.", advice::on_relay_problem(problem).headline))
@@ -348,6 +383,8 @@ fn lacks_folder(synced: &SyncedWorkspace) -> bool {
 fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) -> String {
     if workspace.is_provisional || review.state != ReviewState::Open {
         tr!("delivery-in-folder-late", name = facilitator)
+    } else if let n @ 1.. = count_remaining(workspace, review) {
+        format!("{}.", tr!("answer-missing", n = n))
     } else {
         tr!("delivery-in-folder-means", name = facilitator)
     }
@@ -375,53 +412,15 @@ fn describe_remainder(workspace: &Workspace, review: &Review, facilitator: &str)
     }
 }
 
-/// Part of a result that the user's device has, and that others need.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ResultPart {
-    /// A request to sign. The result alone travels with the thanks.
-    Request,
-    /// The signature of a respondent.
-    Signature,
-    /// A respondent's word that an action is done.
-    DoneWork,
-}
-
-impl ResultPart {
-    /// Returns the latest part that the user has to pass on in `review`.
-    pub fn of(workspace: &Workspace, review: &Review) -> Option<Self> {
-        let me = workspace.own_member()?;
-        let sign_off = workspace.sign_off(review.id);
-        let has_signed = sign_off.is_some_and(|it| it.signature_of(me.id).is_some());
-        if !is_facilitator(me) {
-            // During a review, their answers carry it.
-            if review.state == ReviewState::Closed && has_reported_work(workspace, review) {
-                return Some(Self::DoneWork);
-            }
-            return has_signed.then_some(Self::Signature);
-        }
-        let is_asking = sign_off.is_some_and(|it| it.waiting_members().next().is_some());
-        is_asking.then_some(Self::Request)
-    }
-}
-
-/// Returns whether an action of the user is done, and no facilitator has closed its finding.
-fn has_reported_work(workspace: &Workspace, review: &Review) -> bool {
-    let Some(plan) = workspace.plans.get(&workspace.planned_in(review)) else { return false };
-    let mut done = plan
-        .work()
-        .filter(|it| it.is_assigned_to(workspace.me) && matches!(it.status, ActionState::Done(_)));
-    done.any(|action| {
-        workspace.findings(review).finding_of(action).is_none_or(|it| it.state().is_open())
-    })
-}
-
-/// Describes who needs a file to get the user's [`ResultPart`] of `review`.
+/// Describes who needs a file to get the user's request to sign `review`.
 ///
-/// `None` if changes travel by themselves, if there is nothing to send yet, or if a later review
-/// has begun.
-pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Option<DeliveryNote> {
+/// `None` if changes travel by themselves, if no signature is awaited, or if a later review has
+/// begun.
+pub fn describe_unsent_request(synced: &SyncedWorkspace, review: &Review) -> Option<DeliveryNote> {
     let SyncedWorkspace { workspace, sync } = synced;
-    if example::is_example(workspace) {
+    let is_asking =
+        workspace.sign_off(review.id).is_some_and(|it| it.waiting_members().next().is_some());
+    if !is_asking || !workspace.is_facilitating() || example::is_example(workspace) {
         return None;
     }
     let has_folder = folder::shared_folder(sync).is_some_and(|it| it.problem.is_none());
@@ -435,25 +434,17 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
             })
     };
     let others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
-    let mut behind: Vec<&Member> =
-        others.filter(|it| it.removed.is_none()).filter(is_behind).collect();
+    let behind: Vec<&Member> = others.filter(|it| it.removed.is_none()).filter(is_behind).collect();
     if behind.is_empty() || workspace.current_reviews().iter().all(|it| it.id != review.id) {
         return None;
     }
-    let part = ResultPart::of(workspace, review)?;
-    behind.retain(|it| part == ResultPart::Request || is_facilitator(it));
     let file = match behind.as_slice() {
-        [] => return None,
         [one] => OfferedFile::new(workspace, one.id),
         _ => OfferedFile { recipient: None, label: tr!("delivery-save-for-all").to_owned() },
     };
     let names: Vec<&str> = behind.iter().map(|it| it.name.as_str()).collect();
     let names = labels::join_names(&names);
-    let headline = match part {
-        ResultPart::Request => tr!("delivery-sign-request", names = names),
-        ResultPart::Signature => tr!("delivery-signature", names = names),
-        ResultPart::DoneWork => tr!("delivery-done-work", names = names),
-    };
+    let headline = tr!("delivery-sign-request", names = names);
     Some(DeliveryNote {
         headline,
         sentence: tr!("delivery-result-means").to_owned(),

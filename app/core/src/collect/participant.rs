@@ -304,6 +304,7 @@ impl<'a> Roll<'a> {
         let is_known = lane.is_none_or(|it| workspace.shows_progress(review, it));
         let is_submitted = has_submission(workspace, review, member);
         let has_unsent = self.synced.sync.unsent_count(review, member.id) > 0;
+        let has_drafts = !workspace.devices_with_drafts(review, member.id).is_empty();
         // A guest, or a user who works alone, has nothing to submit.
         let is_done = is_submitted
             || (person.progress.is_complete() && !self.awaited.contains(&member.id) && !has_unsent);
@@ -323,6 +324,8 @@ impl<'a> Roll<'a> {
             let word =
                 if has_answers { tr!("collect-answers-kept") } else { tr!("people-has-gone") };
             (if is_done { Stage::Done } else { Stage::Absent }, word.to_owned())
+        } else if is_done && self.is_collecting() && has_drafts {
+            (Stage::Waiting, tr!("collect-more-unsent").to_owned())
         } else if is_done && can_be_asked_more {
             (Stage::Waiting, tr!("collect-partly-done").to_owned())
         } else if is_done {

@@ -159,7 +159,8 @@ impl<'a> RespondentStatus<'a> {
             answered: workspace.shows_progress(review, lane).then_some(answered),
             submitted: lane.submitted.as_ref().map(|(at, _)| *at),
             has_unsent: lane.drafts.is_some()
-                || unsent > 0 && workspace.shows_progress(review, lane),
+                || !workspace.devices_with_drafts(review, member).is_empty()
+                    && workspace.shows_progress(review, lane),
             conflicts: lane.counted.values().filter(|it| it.is_conflict()).count(),
             late: &lane.late,
             alarm: lane.alarm.map(describe_alarm),

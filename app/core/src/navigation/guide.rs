@@ -23,6 +23,8 @@ pub enum Guide {
     Relay,
     /// An administrator who restricts Muster on the organisation's computers.
     It,
+    /// An administrator who looks after a team that uses Muster.
+    Admin,
 }
 
 /// A guide in one language, as it is stored.
@@ -65,7 +67,7 @@ macro_rules! guide_files {
 
 impl Guide {
     /// Every guide.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Respondent,
         Self::Guest,
         Self::Facilitator,
@@ -74,6 +76,7 @@ impl Guide {
         Self::Exercise,
         Self::Relay,
         Self::It,
+        Self::Admin,
     ];
 
     /// Returns its name on the command line.
@@ -87,6 +90,7 @@ impl Guide {
             Self::Exercise => "exercise",
             Self::Relay => "relay",
             Self::It => "it",
+            Self::Admin => "admin",
         }
     }
 
@@ -100,6 +104,7 @@ impl Guide {
             Self::Exercise => guide_files!(locale, "exercise", text_only),
             Self::Relay => guide_files!(locale, "relay", text_only),
             Self::It => guide_files!(locale, "it", text_only),
+            Self::Admin => guide_files!(locale, "admin", text_only),
         }
     }
 
@@ -130,6 +135,17 @@ impl Guide {
 mod tests {
     use super::*;
     use crate::text::rich_text::{FormattedText, LineMarker};
+
+    #[test]
+    fn the_administrator_is_told_of_every_public_relay() {
+        for locale in Locale::ALL {
+            for relay in muster_sync::transport::net::public_relays() {
+                let url = relay.to_string();
+                let host = url.trim_start_matches("https://").trim_end_matches(['.', '/']);
+                assert!(Guide::Admin.files(locale).markdown.contains(host), "{host}");
+            }
+        }
+    }
 
     #[test]
     fn each_guide_is_short_and_has_numbered_steps() {

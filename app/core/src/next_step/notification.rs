@@ -1,40 +1,34 @@
-//! The four cases in which the background process tells the user that a step waits, and the time
-//! for which it is needed.
+//! The cases in which the background process tells the user that a step waits.
 //!
 //! **Invariant:** a notification names no organisation, person, answer or result, because a locked
 //! screen may show it.
 
-use std::io;
-
 use muster_base::{
-    ids::{ReviewId, WorkspaceId},
-    time::Timestamp,
+    ids::{DeviceId, ReviewId, WorkspaceId},
+    time::{Date, Timestamp},
 };
 use muster_model::{control::ReviewState, snapshot::Review};
 use muster_sync::{
     format::direct_sync::RelayOperator,
-    node::state::{
-        NodeState, SyncQuestion, SyncedWorkspace,
-        delivery::{DeliveryStage, is_facilitator},
-    },
+    node::state::{SyncQuestion, delivery::is_facilitator},
 };
-use muster_system::{background::BackgroundSync, local_time, notification::NotificationText};
+use muster_system::{local_time, notification::NotificationText};
 
 use super::{NextStep, Situation};
 use crate::{
     collect::{
         delivery::{self, EmailOffer},
         participant::{Roll, Stage},
+        waiting_work::WorkStatus,
     },
     navigation::{self, UserPart},
-    people::waiting,
-    plan::sites,
+    people::waiting::{self, WaitingSubject},
+    plan::{
+        dates::{self, DatedSubject, Duty},
+        sites,
+    },
     text::i18n::tr,
 };
-
-/// Days after a due date for which sync goes on. They cover the last reminder, and a laptop that is
-/// off on that day.
-const DAYS_AFTER_DUE: i64 = 7;
 
 /// Something that the user should know without opening the window.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,12 +43,19 @@ pub struct Notification {
 pub enum NotificationReason {
     /// The answers that the user sent at that time have waited for two days, and need an email.
     AnswersStuck(Timestamp),
+    /// The same for the ticks, comments or signatures of that time.
+    WorkStuck(Timestamp),
     /// The request to join has reached no member for two days.
     AdmissionStuck,
     Questions,
     EveryoneAnswered,
     DueDate,
     NewRelay(RelayOperator),
+    /// This device waits for the user to accept it.
+    Request(DeviceId),
+    /// An action of the user is due on that day.
+    ActionDue(Date),
+    NextReviewDue,
 }
 
 impl Notification {
@@ -68,7 +69,20 @@ impl Notification {
         }
         let mut found = Vec::new();
         for review in sites::last_reviews(workspace) {
-            found.extend(find_reason(situation, review).map(|it| (Some(review.id), it)));
+            let reasons = find_reason(situation, review).into_iter();
+            found.extend(
+                reasons.chain(find_due_dates(situation, review)).map(|it| (Some(review.id), it)),
+            );
+        }
+        if let Some(status) = WorkStatus::of(synced, situation.background, situation.now)
+            && delivery::has_waited_too_long(status.work.since, situation.now)
+        {
+            found.push((None, NotificationReason::WorkStuck(status.work.since)));
+        }
+        for item in waiting::waiting_items(workspace).iter().filter(|it| it.why_not.is_none()) {
+            if let WaitingSubject::Request { device } = item.subject {
+                found.push((None, NotificationReason::Request(device)));
+            }
         }
         if is_admission_stuck(situation) {
             found.push((None, NotificationReason::AdmissionStuck));
@@ -91,11 +105,18 @@ impl Notification {
             NotificationReason::AnswersStuck(sent) => (1, sent.0.to_string()),
             NotificationReason::AdmissionStuck => (2, String::new()),
             NotificationReason::Questions => (3, String::new()),
-            NotificationReason::EveryoneAnswered | NotificationReason::DueDate => {
-                (4, String::new())
-            }
+            NotificationReason::DueDate => (4, String::new()),
             NotificationReason::NewRelay(RelayOperator::Public) => (5, String::new()),
             NotificationReason::NewRelay(RelayOperator::Own(url)) => (5, url.to_string()),
+            NotificationReason::EveryoneAnswered => (6, String::new()),
+            NotificationReason::WorkStuck(since) => (7, since.0.to_string()),
+            NotificationReason::Request(device) => (8, device.to_string()),
+            // One reminder covers the actions of a month.
+            NotificationReason::ActionDue(day) => {
+                let (year, month, _) = day.parts();
+                (9, format!("{year} {month}"))
+            }
+            NotificationReason::NextReviewDue => (10, String::new()),
         };
         let review = self.review.map_or_default(|it| it.to_string());
         let text = format!("{} {review} {case} {detail}", self.workspace);
@@ -107,7 +128,9 @@ impl Notification {
     pub fn is_failure(&self) -> bool {
         matches!(
             self.reason,
-            NotificationReason::AnswersStuck(_) | NotificationReason::AdmissionStuck
+            NotificationReason::AnswersStuck(_)
+                | NotificationReason::WorkStuck(_)
+                | NotificationReason::AdmissionStuck
         )
     }
 
@@ -115,6 +138,18 @@ impl Notification {
         let (headline, sentence) = match self.reason {
             NotificationReason::AnswersStuck(_) => {
                 (tr!("delivery-notice-answers"), tr!("delivery-notice-answers-means"))
+            }
+            NotificationReason::WorkStuck(_) => {
+                (tr!("delivery-notice-work"), tr!("delivery-notice-answers-means"))
+            }
+            NotificationReason::Request(_) => {
+                (tr!("delivery-notice-request"), tr!("delivery-notice-request-means"))
+            }
+            NotificationReason::ActionDue(_) => {
+                (tr!("delivery-notice-action"), tr!("delivery-notice-action-means"))
+            }
+            NotificationReason::NextReviewDue => {
+                (tr!("delivery-notice-review"), tr!("delivery-notice-review-means"))
             }
             NotificationReason::AdmissionStuck => {
                 (tr!("delivery-notice-admission"), tr!("delivery-notice-admission-means"))
@@ -132,38 +167,32 @@ impl Notification {
                 (tr!("delivery-notice-relay"), tr!("delivery-notice-relay-means"))
             }
         };
-        NotificationText {
-            headline: headline.to_owned(),
-            sentence: sentence.to_owned(),
-            action: tr!("delivery-notice-open").to_owned(),
-        }
+        to_text(headline, sentence)
     }
 }
 
-/// Keeps `background` on duty until after the last due date of an open review, and while the user's
-/// answers to one wait.
-pub fn extend_duty(background: &BackgroundSync, node_state: &NodeState) -> io::Result<()> {
-    // A workspace that isn't open yet may be the one with the latest date.
-    if node_state.loading_count > 0 || node_state.unopened.iter().any(|it| it.needs_keychain) {
-        return Ok(());
-    }
-    let served = node_state.workspaces.values().filter(|it| it.sync.can_be_served());
-    // Otherwise a login after a long holiday would end the duty without a word about them.
-    if served.clone().any(|it| has_waiting_answers(it)) {
-        return background.set_needed_until(Some(Timestamp(u64::MAX)));
-    }
-    let reviews = served.flat_map(|it| it.workspace.reviews.values());
-    let due = reviews.filter(|it| it.state == ReviewState::Open).filter_map(|it| it.due).max();
-    let end = due.and_then(|it| local_time::moment_on(it.plus_days(DAYS_AFTER_DUE), [23, 59, 59]));
-    background.set_needed_until(end)
+/// Returns the notification about a fault that has lasted for two days.
+pub fn describe_lasting_fault() -> NotificationText {
+    to_text(tr!("delivery-notice-fault"), tr!("delivery-notice-fault-means"))
 }
 
-fn has_waiting_answers(synced: &SyncedWorkspace) -> bool {
-    synced.sync.deliveries.iter().any(|(review, delivery)| {
-        matches!(delivery.stage, DeliveryStage::Saved | DeliveryStage::WithColleague(_))
-            && !synced.workspace.is_facilitating()
-            && synced.workspace.reviews.get(review).is_some_and(|it| it.state == ReviewState::Open)
-    })
+fn to_text(headline: &str, sentence: &str) -> NotificationText {
+    NotificationText {
+        headline: headline.to_owned(),
+        sentence: sentence.to_owned(),
+        action: tr!("delivery-notice-open").to_owned(),
+    }
+}
+
+/// Returns the user's action that fell due last, and the next review if the user starts it.
+fn find_due_dates(situation: Situation<'_>, review: &Review) -> Vec<NotificationReason> {
+    let today = local_time::local_day(situation.now);
+    let mut due = dates::site_dates(&situation.synced.workspace, review, today);
+    due.retain(|it| it.days <= 0 && !it.is_closed && it.duty == Some(Duty::Do));
+    let actions = due.iter().filter(|it| matches!(it.subject, DatedSubject::Action(_)));
+    let action = actions.map(|it| it.day).max().map(NotificationReason::ActionDue);
+    let is_review_due = due.iter().any(|it| it.subject == DatedSubject::NextReview);
+    action.into_iter().chain(is_review_due.then_some(NotificationReason::NextReviewDue)).collect()
 }
 
 fn find_reason(situation: Situation<'_>, review: &Review) -> Option<NotificationReason> {

@@ -35,7 +35,7 @@ pub fn devices_to_approve(workspace: &Workspace) -> Vec<DeviceToApprove> {
         id: *device,
         member: mark.member,
         name: mark.device_name.clone(),
-        description: describe_admission(mark, &|it| plain_name(workspace, it)),
+        description: describe_admission(workspace, mark, &|it| plain_name(workspace, it)),
         words: words(device),
     })
     .collect()
@@ -50,14 +50,39 @@ pub fn describe_origin(mark: &DeviceMark, name: NameOfMember<'_>) -> String {
     }
 }
 
+/// Describes the device of a signature; `None` unless it is marked. The addition for a new computer
+/// raises no doubt, but shows a signature that an owner gave in a colleague's name.
+pub fn describe_signing_device(
+    workspace: &Workspace,
+    device: DeviceId,
+    name: NameOfMember<'_>,
+) -> Option<String> {
+    let mark = workspace.marks.get(&device)?;
+    Some(match mark.other_holder().filter(|_| workspace.is_new_computer(mark)) {
+        Some(by) => tr!("explain-new-computer", by = name(by), day = format_day(mark)),
+        None => describe_origin(mark, name),
+    })
+}
+
+fn format_day(mark: &DeviceMark) -> String {
+    labels::format_day(local_time::local_day(mark.at))
+}
+
 /// Describes the admission of a marked device, with its name and the day.
-pub fn describe_admission(mark: &DeviceMark, name: NameOfMember<'_>) -> String {
+pub fn describe_admission(
+    workspace: &Workspace,
+    mark: &DeviceMark,
+    name: NameOfMember<'_>,
+) -> String {
     let device = &mark.device_name;
     let member = name(mark.member);
-    let day = labels::format_day(local_time::local_day(mark.at));
+    let day = format_day(mark);
     match (mark.reason, mark.other_holder()) {
         (MarkReason::AdmittedBy(by), _) if mark.is_first => {
             tr!("explain-mark-first", by = name(by), device = device, name = member, day = day)
+        }
+        (MarkReason::AdmittedBy(by), _) if workspace.is_new_computer(mark) => {
+            tr!("explain-mark-new", by = name(by), device = device, name = member, day = day)
         }
         (MarkReason::AdmittedBy(by), _) => {
             tr!("explain-mark-admitted", by = name(by), device = device, name = member, day = day)

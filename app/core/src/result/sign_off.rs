@@ -90,8 +90,8 @@ pub fn sign_off_rows(
     let Some(sign_off) = workspace.sign_off(review.id) else { return Vec::new() };
     let describe = |it: &Signature| {
         let text = describe_signature(it, name);
-        match workspace.marks.get(&it.device) {
-            Some(mark) => format!("{text}; {}", marked_devices::describe_origin(mark, name)),
+        match marked_devices::describe_signing_device(workspace, it.device, name) {
+            Some(device) => format!("{text}; {device}"),
             None => text,
         }
     };

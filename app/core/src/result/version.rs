@@ -162,6 +162,7 @@ impl ReportContent {
         let as_printed = |action: &PlanAction| PlanAction {
             change_times: Vec::new(),
             asked: None,
+            no_news_since: None,
             comment: None,
             ..action.clone()
         };

@@ -1,4 +1,4 @@
-//! The team's move to another relay, and the people who still depend on the old one.
+//! The team's move to another relay or token, and the people who still depend on the old one.
 
 use muster_base::{ids::MemberId, time::Timestamp};
 use muster_model::control::{Invite, Member};
@@ -20,6 +20,8 @@ pub struct LeftBehind {
     pub members: Vec<MemberId>,
     /// Names of people whose invitation leads to the old relay. They need a new one.
     pub invited: Vec<String>,
+    /// Whether only the relay's token has changed.
+    is_about_token: bool,
 }
 
 impl LeftBehind {
@@ -45,21 +47,37 @@ impl LeftBehind {
             }
         }
         invited.sort();
-        Self { members: members.iter().map(|it| it.id).collect(), invited }
+        Self {
+            members: members.iter().map(|it| it.id).collect(),
+            invited,
+            is_about_token: relay_move.new_token.is_some(),
+        }
     }
 
     /// Names the members; `None` if there are none.
     pub fn describe_members(&self, synced: &SyncedWorkspace) -> Option<String> {
         let names: Vec<String> =
             self.members.iter().map(|it| labels::member_name(&synced.workspace, *it)).collect();
-        (!names.is_empty())
-            .then(|| tr!("state-move-members", names = join(&names), n = names.len()))
+        let n = names.len();
+        (n > 0).then(|| {
+            if self.is_about_token {
+                tr!("state-token-members", names = join(&names), n = n)
+            } else {
+                tr!("state-move-members", names = join(&names), n = n)
+            }
+        })
     }
 
     /// Names the invited people, with the remedy; `None` if there are none.
     pub fn describe_invited(&self) -> Option<String> {
         let n = self.invited.len();
-        (n > 0).then(|| tr!("state-move-invited", names = join(&self.invited), n = n))
+        (n > 0).then(|| {
+            if self.is_about_token {
+                tr!("state-token-invited", names = join(&self.invited))
+            } else {
+                tr!("state-move-invited", names = join(&self.invited), n = n)
+            }
+        })
     }
 }
 

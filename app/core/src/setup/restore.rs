@@ -51,7 +51,10 @@ impl UseCase for Restore {
     const NEEDS_WORKSPACE: bool = false;
 
     async fn run(&self, node: &NodeHandle) -> Result<WorkspaceId, CaseError> {
-        Ok(node.restore(self.0.clone()).await?)
+        let workspace = node.restore(self.0.clone()).await?;
+        // The status has to know whether the folders that it keeps are there, and says so if not.
+        drop(node.exchange_folders(workspace).await);
+        Ok(workspace)
     }
 
     fn outcome(
@@ -158,7 +161,9 @@ impl RestoreSummary {
             reviews: workspace.reviews.len(),
             answers: answers.filter(|it| it.now.answer.is_some()).count(),
             files_here,
-            has_earlier_device: true,
+            has_earlier_device: workspace
+                .own_member()
+                .is_some_and(|it| it.own_devices().count() > 1),
             files_missing: files.len().saturating_sub(files_here),
             latest_change: latest_change(workspace),
             has_colleagues: others.any(|it| it.own_devices().next().is_some()),

@@ -3,9 +3,10 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_base::time::Timestamp;
 use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
 use muster_sync::{
-    node::state::{FolderStatus, SafetyStep, SyncedWorkspace},
+    node::state::{FolderStatus, NodeState, SafetyStep, SyncedWorkspace},
     replica::CodeAccess,
     store::KeyProtection,
     transport::folder::{FolderKind, FolderProblem},
@@ -16,7 +17,10 @@ use muster_system::{
 };
 
 use crate::{
-    setup::example,
+    setup::{
+        example,
+        recovery::{self, Recovery},
+    },
     text::{
         advice::{self, Advice, folder::code_beside_data},
         i18n::tr,
@@ -34,6 +38,8 @@ pub enum SafetyFinding {
     CodeNotWrittenDown,
     /// Neither another device nor a folder has the workspace.
     OnlyHere,
+    /// Other devices or folders have had it, but none that opens is known to be in use.
+    NoCopy,
     /// The backup folder can't be used.
     BackupFailed(PathBuf, FolderProblem),
     /// The backup folder lacks the latest changes.
@@ -44,6 +50,8 @@ pub enum SafetyFinding {
     BackupPartial(PathBuf, Vec<String>),
     /// The user is no owner, and so has no code for the backup folder.
     BackupForOwner(PathBuf),
+    /// The folder holds everything, but is probably lost together with this computer.
+    BackupOnThisComputer(PathBuf),
     /// The backup or shared folder holds everything, and the user's recovery code brings it back.
     BackedUp(PathBuf),
     /// The data folder is synchronised by the cloud service with this name.
@@ -63,10 +71,10 @@ impl SafetyFinding {
         Some(match (&folder.problem, safety.code_access) {
             (Some(problem), _) => Self::BackupFailed(path, problem.clone()),
             (None, CodeAccess::NotEntered) => Self::BackupNeedsCode(path),
-            (None, _) if !folder.is_current || folder.awaits_colleagues => Self::BackupBehind(path),
+            (None, _) if !recovery::is_complete(folder) => Self::BackupBehind(path),
             (None, CodeAccess::OwnersOnly) => Self::BackupForOwner(path),
             (None, CodeAccess::Known) if safety.keeps_recovery_code => return None,
-            (None, CodeAccess::Known) if titles.is_empty() => Self::BackedUp(path),
+            (None, CodeAccess::Known) if recovery::has_working_code(synced) => Self::BackedUp(path),
             (None, CodeAccess::Known) => Self::BackupPartial(path, titles),
         })
     }
@@ -85,13 +93,16 @@ impl SafetyFinding {
     /// Returns two or three words for a status line.
     pub fn label(&self) -> String {
         match self {
-            Self::CodeNotWrittenDown | Self::OnlyHere => tr!("safety-title").to_owned(),
+            Self::CodeNotWrittenDown | Self::OnlyHere | Self::NoCopy => {
+                tr!("safety-title").to_owned()
+            }
             Self::BackupFailed(_, FolderProblem::Missing) => tr!("safety-label-missing").to_owned(),
             Self::BackupFailed(..) => tr!("safety-label-failed").to_owned(),
             Self::BackupBehind(_) => tr!("safety-label-behind").to_owned(),
             Self::BackupNeedsCode(_) => tr!("safety-label-code-needed").to_owned(),
             Self::BackupPartial(..) => tr!("safety-label-partly").to_owned(),
             Self::BackupForOwner(_) => tr!("safety-label-for-owner").to_owned(),
+            Self::BackupOnThisComputer(_) => tr!("safety-label-local").to_owned(),
             Self::BackedUp(_) => tr!("safety-label-backed-up").to_owned(),
             Self::InCloud(service) => tr!("safety-label-cloud", service = *service),
             Self::PlainKey => tr!("safety-label-plain-key").to_owned(),
@@ -104,6 +115,7 @@ impl SafetyFinding {
         match self {
             Self::CodeNotWrittenDown => tr!("safety-code", name = name),
             Self::OnlyHere => tr!("safety-only-here", name = name),
+            Self::NoCopy => tr!("safety-no-copy", name = name),
             Self::BackupFailed(path, FolderProblem::Missing) => {
                 tr!("safety-missing", name = name, path = text(path))
             }
@@ -124,6 +136,7 @@ impl SafetyFinding {
                 tr!("safety-partly", name = name, path = text(path), reviews = quoted.join(", "))
             }
             Self::BackupForOwner(path) => tr!("safety-for-owner", name = name, path = text(path)),
+            Self::BackupOnThisComputer(path) => tr!("safety-local", name = name, path = text(path)),
             Self::BackedUp(path) => tr!("safety-backed-up", name = name, path = text(path)),
             Self::InCloud(service) => tr!("safety-cloud", service = *service),
             Self::PlainKey => tr!("safety-plain-key", name = name),
@@ -135,9 +148,11 @@ impl SafetyFinding {
     pub fn outside_remedy(&self) -> Option<&'static str> {
         match self {
             Self::BackupFailed(..) => Some(tr!("safety-failed-remedy")),
+            Self::BackupOnThisComputer(_) => Some(tr!("safety-local-remedy")),
             Self::InCloud(_) => Some(tr!("safety-cloud-remedy")),
             Self::CodeNotWrittenDown
             | Self::OnlyHere
+            | Self::NoCopy
             | Self::BackupBehind(_)
             | Self::BackedUp(_)
             | Self::BackupNeedsCode(_)
@@ -149,25 +164,21 @@ impl SafetyFinding {
 }
 
 /// Returns whether the loss of `workspace` would hurt: it has a guest, an invitation, a colleague,
-/// a finished review or many answers.
+/// an imported or finished review, or many answers.
 pub fn has_something_to_lose(workspace: &Workspace) -> bool {
     let mut reviews = workspace.reviews.values();
     let lanes = reviews.clone().flat_map(|it| it.lanes.values());
     workspace.members.len() > 1
         || !workspace.invites.is_empty()
-        || reviews.any(|it| it.state == ReviewState::Closed)
+        || reviews.any(|it| it.state == ReviewState::Closed || it.date.is_some())
         || lanes.map(|it| it.answers.len()).sum::<usize>() >= MANY_ANSWERS
 }
 
-/// Returns whether people are invited although the recovery code is still on this device only.
-pub fn is_code_overdue(synced: &SyncedWorkspace) -> bool {
-    shows_code_before_inviting(synced) && !synced.workspace.invites.is_empty()
-}
-
-/// Returns whether the recovery code is shown before an invitation is handed out. From then on
-/// others rely on the workspace, so the code must not stay on this device only.
-pub fn shows_code_before_inviting(synced: &SyncedWorkspace) -> bool {
-    synced.sync.safety.keeps_recovery_code && !example::is_example(&synced.workspace)
+/// Returns the backup folder of another workspace on this device, to propose for a new backup.
+pub fn usual_backup_folder(node_state: &NodeState) -> Option<&Path> {
+    let folders = node_state.workspaces.values().flat_map(|it| &it.sync.folders);
+    let backups = folders.filter(|it| it.kind == FolderKind::Backup && it.problem.is_none());
+    backups.max_by_key(|it| it.written).map(|it| it.path.as_path())
 }
 
 /// Returns the folders to restore from: the backup folders, or else the shared folders that are in
@@ -180,37 +191,34 @@ pub fn backup_folders(synced: &SyncedWorkspace) -> impl Iterator<Item = &FolderS
         .filter(move |it| it.kind == FolderKind::Backup || (!has_backup && it.notice.is_none()))
 }
 
-/// Returns whether `folder` is up to date, and the user's recovery code restores it.
-pub fn is_backed_up_in(synced: &SyncedWorkspace, folder: &FolderStatus) -> bool {
-    matches!(SafetyFinding::of_backup(synced, folder), Some(SafetyFinding::BackedUp(_)))
-}
-
 /// A workspace with the place of its data folder.
 #[derive(Debug, Clone, Copy)]
 pub struct WorkspaceSafety<'a> {
     pub synced: &'a SyncedWorkspace,
     pub location: &'a DataLocation,
+    pub now: Timestamp,
 }
 
 impl<'a> WorkspaceSafety<'a> {
     /// Returns the safety of `synced`, unless it is the example, which is no loss.
-    pub fn of(synced: &'a SyncedWorkspace, location: &'a DataLocation) -> Option<Self> {
+    pub fn of(
+        synced: &'a SyncedWorkspace,
+        location: &'a DataLocation,
+        now: Timestamp,
+    ) -> Option<Self> {
         let is_real = !example::is_example(&synced.workspace);
-        is_real.then_some(Self { synced, location })
+        is_real.then_some(Self { synced, location, now })
     }
 
     /// Returns all findings, the most urgent first.
     pub fn findings(&self) -> Vec<SafetyFinding> {
-        let SyncedWorkspace { workspace, sync } = self.synced;
-        let is_in_shared_folder = sync.folders.iter().any(|it| it.problem.is_none());
-        let is_only_here =
-            workspace.is_only_on_this_device() && !self.has_backup_folder() && !is_in_shared_folder;
+        let sync = &self.synced.sync;
         // The other states of a shared folder are reported as part of syncing.
         let (failed, working): (Vec<_>, Vec<_>) = backup_folders(self.synced)
-            .filter(|it| it.kind == FolderKind::Backup || is_backed_up_in(self.synced, it))
-            .filter_map(|it| SafetyFinding::of_backup(self.synced, it))
+            .filter(|it| it.kind == FolderKind::Backup || self.is_backed_up_in(it))
+            .filter_map(|it| self.judge_folder(it))
             .partition(SafetyFinding::is_warning);
-        let mut findings = Vec::from_iter(is_only_here.then_some(SafetyFinding::OnlyHere));
+        let mut findings = Vec::from_iter(self.find_missing_copy());
         findings.extend(failed);
         findings
             .extend(sync.safety.keeps_recovery_code.then_some(SafetyFinding::CodeNotWrittenDown));
@@ -220,6 +228,40 @@ impl<'a> WorkspaceSafety<'a> {
         findings
     }
 
+    fn judge_folder(&self, folder: &FolderStatus) -> Option<SafetyFinding> {
+        let finding = SafetyFinding::of_backup(self.synced, folder)?;
+        // A folder that other devices use leaves this computer, by whatever service.
+        let is_local = matches!(finding, SafetyFinding::BackedUp(_))
+            && folder.devices.is_empty()
+            && self.location.shares_fate_with(&folder.path);
+        Some(if is_local {
+            SafetyFinding::BackupOnThisComputer(folder.path.clone())
+        } else {
+            finding
+        })
+    }
+
+    /// Returns whether `folder` would bring everything back after the loss of this computer.
+    pub fn is_backed_up_in(&self, folder: &FolderStatus) -> bool {
+        matches!(self.judge_folder(folder), Some(SafetyFinding::BackedUp(_)))
+    }
+
+    /// Reports the lack of a copy, unless the code or a backup folder has a finding that explains it.
+    fn find_missing_copy(&self) -> Option<SafetyFinding> {
+        let sync = &self.synced.sync;
+        let recovery = Recovery::of(self.synced, self.now);
+        if recovery.has_place || self.has_backup_folder() {
+            None
+        } else if sync.peers.is_empty() && sync.folders.is_empty() {
+            Some(SafetyFinding::OnlyHere)
+        } else {
+            // A respondent's work is safe with a facilitator, which its delivery says.
+            let is_unexplained =
+                self.synced.workspace.is_facilitating() && !recovery.is_code_only_here;
+            is_unexplained.then_some(SafetyFinding::NoCopy)
+        }
+    }
+
     /// Returns the findings for a status line. Until there is something to lose, it only warns of a
     /// cloud folder.
     pub fn status(&self) -> Vec<SafetyFinding> {
@@ -227,12 +269,8 @@ impl<'a> WorkspaceSafety<'a> {
         if !self.is_at_stake() {
             findings.retain(|it| matches!(it, SafetyFinding::InCloud(_)));
         }
-        // These are the ordinary state of a first review. See `Self::suggests_backup`.
-        findings.retain(|it| {
-            !matches!(it, SafetyFinding::OnlyHere | SafetyFinding::CodeNotWrittenDown)
-        });
         // A plain key is worth a mention only if the user hasn't chosen it.
-        let is_unchosen = self.needs_passphrase() || self.is_due(SafetyStep::KeyProtection);
+        let is_unchosen = self.needs_passphrase() || self.belongs_in_keychain();
         findings.retain(|it| *it != SafetyFinding::PlainKey || is_unchosen);
         findings
     }
@@ -240,25 +278,44 @@ impl<'a> WorkspaceSafety<'a> {
     /// Returns whether Muster takes `step` by itself now.
     pub fn is_due(&self, step: SafetyStep) -> bool {
         let SyncedWorkspace { workspace, sync } = self.synced;
-        let can_act = sync.read_only.is_none() && workspace.me.is_some();
-        if !can_act || sync.safety.steps_taken.contains(&step) || !self.is_at_stake() {
+        if sync.read_only.is_some() || workspace.me.is_none() {
             return false;
         }
-        let keeps_code = sync.safety.keeps_recovery_code;
+        let risks_code = sync.safety.keeps_recovery_code && self.is_at_stake();
         match step {
-            SafetyStep::Code => false,
+            // The code is all that replaces a lost keychain or passphrase, and all that a team has
+            // if it loses this device.
+            SafetyStep::Code => {
+                risks_code
+                    && (!self.has_plain_key()
+                        || self.belongs_in_keychain()
+                        || !workspace.invites.is_empty())
+            }
             SafetyStep::Advice => {
-                self.suggests_backup()
+                !sync.safety.steps_taken.contains(&step)
+                    && self.suggests_backup()
                     && workspace.reviews.values().any(|it| it.state == ReviewState::Closed)
             }
-            // A keychain can be lost. The key and the code that could replace it must not go
-            // together.
-            SafetyStep::KeyProtection => {
-                self.location.kind == DataFolderKind::UserDefault
-                    && self.has_plain_key()
-                    && !keeps_code
-            }
+            // A new key moves at once. One that guards work already waits until the user has the
+            // code, because both would be lost with the keychain.
+            SafetyStep::KeyProtection => self.belongs_in_keychain() && !risks_code,
         }
+    }
+
+    /// Returns whether a backup is offered right after the recovery code. People who were invited
+    /// will have copies, and their invitations are waiting to be sent.
+    pub fn offers_backup_with_code(&self) -> bool {
+        self.needs_backup()
+            && self.synced.sync.folders.is_empty()
+            && self.synced.workspace.invites.is_empty()
+    }
+
+    /// Returns whether the key is a plain file in the default data folder, and the user hasn't
+    /// chosen that.
+    fn belongs_in_keychain(&self) -> bool {
+        self.location.kind == DataFolderKind::UserDefault
+            && self.has_plain_key()
+            && !self.synced.sync.safety.steps_taken.contains(&SafetyStep::KeyProtection)
     }
 
     /// Returns whether setting up a backup is the next step: there is work to lose, and an owner
@@ -296,9 +353,9 @@ impl<'a> WorkspaceSafety<'a> {
         self.synced.sync.safety.key == KeyProtection::Plain
     }
 
-    /// A folder counts too, because the user relies on it, and it is useless without the recovery
-    /// code.
-    fn is_at_stake(&self) -> bool {
+    /// Returns whether there is [something to lose](has_something_to_lose). A folder counts too,
+    /// because the user relies on it, and it is useless without the recovery code.
+    pub fn is_at_stake(&self) -> bool {
         !self.synced.sync.folders.is_empty() || has_something_to_lose(&self.synced.workspace)
     }
 }

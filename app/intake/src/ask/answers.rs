@@ -28,9 +28,18 @@ use super::{
 };
 use crate::mail::{AttachedFile, outgoing::OutgoingMail};
 
-/// Writes a mail to a facilitator, with the user's answers in a sync file.
+/// The work for which an email is written. Its file has all of the user's work in either case.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EmailedWork {
+    Answers,
+    /// Ticks, comments or signatures.
+    Changes,
+}
+
+/// Writes a mail to a facilitator, with the user's work in a sync file.
 #[derive(Debug)]
 pub struct EmailAnswers {
+    pub work: EmailedWork,
     pub workspace: Arc<Workspace>,
     pub review: Arc<Review>,
     /// The facilitator. Their address is kept for the next time.
@@ -43,16 +52,27 @@ impl EmailAnswers {
     fn compose(&self, bytes: Vec<u8>, left_out: &[&str]) -> Vec<OutgoingFile> {
         let Contact { name, address } = self.recipient.clone();
         let me = self.workspace.own_member().map_or("", |it| it.name.as_str());
-        let mut paragraphs =
-            vec![tr!("ask-hello", name = spoken_name(&name)), tr!("delivery-mail-body").to_owned()];
+        let organisation = &self.workspace.name;
+        let review = &self.review.title;
+        let (subject, body, file_name) = match self.work {
+            EmailedWork::Answers => (
+                tr!("delivery-mail-subject", name = organisation, review = review),
+                tr!("delivery-mail-body"),
+                tr!("files-name-answers-from", name = me),
+            ),
+            EmailedWork::Changes => (
+                tr!("delivery-work-subject", name = organisation, review = review),
+                tr!("delivery-work-body"),
+                tr!("files-name-changes-from", name = me),
+            ),
+        };
+        let mut paragraphs = vec![tr!("ask-hello", name = spoken_name(&name)), body.to_owned()];
         if !left_out.is_empty() {
             paragraphs.push(tr!("delivery-mail-left-out", names = labels::join_names(left_out)));
         }
         paragraphs.push(format!("{me}\n"));
-        let subject =
-            tr!("delivery-mail-subject", name = &self.workspace.name, review = &self.review.title);
         let text = RequestText { subject, body: paragraphs.join("\n\n") };
-        let stem = output_files::portable_name(&tr!("files-name-answers-from", name = me));
+        let stem = output_files::portable_name(&file_name);
         let file = AttachedFile {
             name: FileKind::for_changes_of(&self.workspace).file_name(&stem),
             bytes,

@@ -112,7 +112,8 @@ impl RequestContext<'_> {
         let last = last_answers(self.workspace, self.review, member.id);
         let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
         if !member.guest {
-            paragraphs.push(with_download_address(tr!("ask-member")));
+            let opening = with_download_address(tr!("ask-member"));
+            paragraphs.push(format!("{opening} {}", tr!("ask-new-computer")));
             paragraphs.extend(has_last.then(|| tr!("ask-repeat-member").to_owned()));
             paragraphs.push(closing);
             return RequestText { subject, body: paragraphs.join("\n\n") + "\n" };

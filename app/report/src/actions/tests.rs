@@ -24,6 +24,7 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
         first_due: None,
         first_cost: None,
         asked: None,
+        no_news_since: None,
         comment: None,
         former_owner: None,
 

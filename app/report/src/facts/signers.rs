@@ -1,6 +1,7 @@
 //! The signers of the review.
 
 use muster_core::{
+    people::marked_devices::describe_signing_device,
     result::sign_off::{self, SignOffRow, SignOffRowState},
     text::i18n::tr,
 };
@@ -43,8 +44,12 @@ pub(super) fn gather_signers(source: ReportSource<'_>) -> Signers {
         if !row.note.is_empty() {
             text = tr!("reports-signed-with-note", signed = text);
         }
-        let name = match signature.and_then(|it| workspace.marks.get(&it.device)) {
-            Some(mark) if mark.other_holder().is_some() => {
+        let name = match signature.and_then(|it| workspace.marks.get_key_value(&it.device)) {
+            Some((device, mark)) if workspace.is_new_computer(mark) => {
+                let origin = describe_signing_device(workspace, *device, &|it| source.name_of(it));
+                format!("{} ({})", row.name, origin.unwrap_or_default())
+            }
+            Some((_, mark)) if mark.other_holder().is_some() => {
                 tr!("reports-unconfirmed-device", name = &row.name)
             }
             Some(_) | None => row.name,

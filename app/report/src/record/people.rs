@@ -104,7 +104,9 @@ fn person_facts(source: ReportSource<'_>, member: &Member) -> PersonFacts {
         guest: member.guest,
         devices: member.own_devices().map(device_facts).collect(),
         marked_devices: marks
-            .map(|mark| marked_devices::describe_admission(mark, &|it| source.name_of(it)))
+            .map(|mark| {
+                marked_devices::describe_admission(source.workspace, mark, &|it| source.name_of(it))
+            })
             .collect(),
         joined: local_time::local_day(member.joined),
         removed: removed.map(|it| (local_time::local_day(it.at), source.name_of(it.by))),

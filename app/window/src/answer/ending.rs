@@ -13,6 +13,7 @@ use muster_core::{
     setup::silence::Silence,
     text::{i18n::tr, labels},
 };
+use muster_intake::ask::answers::EmailedWork;
 use muster_model::{
     control::{Member, ReviewState},
     review::SubmitAnswers,
@@ -348,7 +349,7 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, page: &
                 EmailOffer::Again => Button::link(tr!("delivery-email-again")),
             };
             if button.why_not(cx.read_only()).ui(ui).clicked() {
-                cx.route(Route::EmailAnswers);
+                cx.route(Route::Email(EmailedWork::Answers));
             }
         }
         let rest = tr!("answer-missing-rest", n = unanswered);

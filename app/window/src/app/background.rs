@@ -3,8 +3,7 @@
 
 use std::io;
 
-use muster_base::time::Date;
-use muster_core::{next_step::notification, text::i18n::tr};
+use muster_core::text::i18n::tr;
 use muster_sync::format::direct_sync::Consent;
 use muster_system::background::{BackgroundState, BackgroundSync};
 
@@ -14,31 +13,30 @@ use crate::state::toasts::ToastKind;
 #[derive(Debug)]
 pub(super) struct Background {
     sync: BackgroundSync,
-    /// Day on which this window last noted its use.
-    renewed: Option<Date>,
+    /// Whether this window has started it, if it is on.
+    is_resumed: bool,
 }
 
 impl App {
     /// Lets the window offer and start background sync.
     pub fn use_background(&mut self, sync: BackgroundSync) {
         self.state.background = sync.state();
-        self.background = Some(Background { sync, renewed: None });
+        self.background = Some(Background { sync, is_resumed: false });
     }
 
-    /// Renews background sync once a day.
+    /// Resumes background sync, once there is something to sync.
     pub(super) fn follow_background(&mut self, now: f64) {
-        if self.background.as_ref().is_some_and(|it| it.renewed != Some(self.bridge.now().date())) {
-            self.renew_background(now);
+        if self.background.as_ref().is_some_and(|it| !it.is_resumed) {
+            self.resume_background(now);
         }
     }
 
-    pub(super) fn renew_background(&mut self, now: f64) {
+    pub(super) fn resume_background(&mut self, now: f64) {
         let Some(background) = &mut self.background else { return };
-        if self.node_state.workspaces.values().any(|it| it.sync.can_be_served()) {
-            background.renewed = Some(self.bridge.now().date());
+        if self.node_state.workspaces.values().any(|it| it.needs_sync()) {
+            background.is_resumed = true;
             let sync = &background.sync;
-            let extended = notification::extend_duty(sync, &self.node_state);
-            let result = sync.renew(self.bridge.now()).and(extended).map(|()| sync.state());
+            let result = sync.resume(self.bridge.now()).map(|()| sync.state());
             self.show_background(result, now);
         }
     }

@@ -71,6 +71,7 @@ requests! {
     RemoveWorkspace { workspace: WorkspaceId } = remove_workspace -> ();
     Unlock { workspace: WorkspaceId, passphrase: Passphrase } = unlock -> ();
     Verify { workspace: WorkspaceId } = verify -> VerifyReport;
+    EraseRecoveryCode { workspace: WorkspaceId } = erase_recovery_code -> ();
     ReadUnsavedText { workspace: WorkspaceId } = read_unsaved_text -> Vec<u8>;
 
     History { workspace: WorkspaceId, review: ReviewId, question: NodeId }

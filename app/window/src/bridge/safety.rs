@@ -1,5 +1,4 @@
-//! Requests that erase the kept recovery code and protect the key. They may wait for the system's
-//! keychain.
+//! Requests that protect the key. They may wait for the system's keychain.
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{
@@ -26,40 +25,25 @@ pub enum KeyChoice {
     Plain,
 }
 
-/// Carries out the choices of the dialog about the recovery code and the key.
+/// Gives the key the protection that the user has chosen.
 #[derive(Debug)]
-pub struct SecureWorkspace {
+pub struct ProtectKey {
     pub workspace: WorkspaceId,
-    /// Whether the user has confirmed that they have the recovery code, which is then erased.
-    pub has_code: bool,
-    /// New protection of the key; `None` leaves it as it is.
-    pub key: Option<KeyChoice>,
+    pub key: KeyChoice,
 }
 
-impl Request for SecureWorkspace {
-    /// Reason why the key isn't protected, although everything else was done.
-    type Reply = Option<Advice>;
+impl Request for ProtectKey {
+    type Reply = ();
 
-    async fn run(self, context: RequestContext) -> Result<Option<Advice>, Advice> {
+    async fn run(self, context: RequestContext) -> Result<(), Advice> {
+        let Self { workspace, key } = self;
         let node = &context.node;
-        let workspace = self.workspace;
-        let explain = |err: CommandError| window_advice(&err);
-        let chosen = SafetyStep::KeyProtection;
-        if matches!(self.key, Some(KeyChoice::Passphrase(_) | KeyChoice::Plain)) {
-            // This comes first: without the code, the key would move into the keychain whatever the
-            // user chose.
-            node.note_safety_step(workspace, chosen).await.map_err(explain)?;
-        }
-        if self.has_code {
-            node.erase_recovery_code(workspace).await.map_err(explain)?;
-        }
-        Ok(match self.key {
-            Some(KeyChoice::Keychain) => MoveKeyToKeychain { workspace }.run(context).await.err(),
-            Some(KeyChoice::Passphrase(it)) => {
-                node.protect(workspace, Some(it)).await.err().map(explain)
-            }
-            Some(KeyChoice::Plain) | None => None,
-        })
+        let done = match key {
+            KeyChoice::Keychain => return MoveKeyToKeychain { workspace }.run(context).await,
+            KeyChoice::Passphrase(it) => node.protect(workspace, Some(it)).await,
+            KeyChoice::Plain => node.note_safety_step(workspace, SafetyStep::KeyProtection).await,
+        };
+        done.map_err(|err| window_advice(&err))
     }
 }
 

@@ -75,7 +75,7 @@ pub fn begin(
     members: Vec<MemberId>,
 ) {
     let Some(workspace) = cx.state.workspace else { return };
-    if medium != RequestMedium::Answers
+    if !matches!(medium, RequestMedium::Work(_))
         && let Some(reason) = cx.why_not(Permission::ImportReplies)
     {
         return cx.show_warning(&reason, "");
@@ -140,7 +140,7 @@ impl AskDialog {
         }
         let mut rows = match medium {
             RequestMedium::Thanks => data::rows_to_tell(workspace, review, &book, cx.now),
-            RequestMedium::Answers => {
+            RequestMedium::Work(_) => {
                 vec![data::row_of_facilitator(cx.synced_workspace()?, review)?]
             }
             RequestMedium::NewRelay => {

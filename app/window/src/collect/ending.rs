@@ -13,6 +13,7 @@ use muster_core::{
 };
 use muster_model::{
     control::{ReviewState, op::Secrecy},
+    intent::{Caution, Changeset},
     review::Reveal,
     rights::Permission,
     snapshot::Review,
@@ -77,7 +78,8 @@ fn draw_end_dialog(
         dialog::head(ui, &title, meaning);
         let mut warnings = Vec::new();
         if review.state == ReviewState::Open {
-            warnings.extend(draw_participation(ui, cx, page, review));
+            let cautions = changeset.as_ref().map_or_default(Changeset::cautions);
+            warnings.extend(draw_participation(ui, cx, page, review, cautions));
         }
         match &changeset {
             Ok(changeset) => {
@@ -109,6 +111,7 @@ fn draw_participation(
     cx: &PageContext<'_, PageState>,
     page: &CollectPage,
     review: &Review,
+    cautions: &[Caution],
 ) -> Vec<Advice> {
     let done = page.rows.iter().filter(|it| it.stage == Stage::Done).count();
     let missing: Vec<_> = page.rows.iter().filter(|it| it.stage.is_missing()).collect();
@@ -119,7 +122,12 @@ fn draw_participation(
     if let Some(n) = quorum.filter(|it| *it > done.max(1)) {
         text::body(ui, &tr!("overview-not-enough", n = n));
     }
-    let awaited = cx.workspace().map_or_default(|it| it.awaited_members(review));
+    let mut awaited = cx.workspace().map_or_default(|it| it.awaited_members(review));
+    for caution in cautions {
+        if let Caution::UnsentAnswers(members) | Caution::PartlyAnswered(members) = caution {
+            awaited.extend(members);
+        }
+    }
     let invited = cx.workspace().map_or_default(|it| it.invited_people(review));
     let others = missing.iter().filter(|row| {
         row.member.map_or_else(|| !invited.contains(&row.name), |it| !awaited.contains(&it))

@@ -1,5 +1,5 @@
-//! Dialogs that invite people or devices, on any page: the question how to sync, the recovery code,
-//! and then each invitation as email, text or file.
+//! Dialogs that invite people or devices, on any page: the question how to sync, and then each
+//! invitation as email, text or file.
 
 pub mod data;
 pub(crate) mod way;
@@ -14,7 +14,6 @@ use muster_base::ids::{InviteId, MemberId};
 use muster_core::{
     import::file_kind::{FileKind, client_file_name},
     people::{assignment, invitation, invite::InvitePerson},
-    setup::safety,
     text::{
         advice::Advice,
         i18n::{self, tr},
@@ -40,13 +39,10 @@ use muster_sync::{
 
 use super::{PageState, SyncActivity};
 use crate::{
-    bridge::{
-        requests::{KeepEmailAddresses, MakeTickets, NoteHandouts},
-        safety::SecureWorkspace,
-    },
+    bridge::requests::{KeepEmailAddresses, MakeTickets, NoteHandouts},
     command::Effect,
     files,
-    page::{PageContext, recovery_code::CodeDialog},
+    page::PageContext,
     state::undo::UndoStep,
     task::Task,
     theme::{self, icon},
@@ -65,10 +61,6 @@ const DIALOG_WIDTH: f32 = 520.0;
 #[derive(Debug, Default)]
 pub struct InviteState {
     way: way::WayQuestion,
-    code: Option<CodeDialog>,
-    /// Whether the user has seen the recovery code in this session.
-    has_seen_code: bool,
-    erasing_code: Task<Option<Advice>>,
     /// Invitations that wait until the way of exchange is chosen.
     wanted: Vec<WantedInvitation>,
     /// Edits that are saved with them.
@@ -218,54 +210,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, activity: SyncActivi
         return dialog::progress(ui, tr!("invite-letter"), tr!("invite-being-made"));
     }
     receive_tickets(cx, &synced.workspace);
-    if hand_over_code(ui, cx, synced) && cx.page_state.invite.is_open() {
+    if cx.page_state.invite.is_open() {
         draw_invitations(ui, cx, synced);
-    }
-}
-
-/// Shows the recovery code before an invitation, while only this device has it. Returns whether
-/// invitations can be shown now.
-fn hand_over_code(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, PageState>,
-    synced: &SyncedWorkspace,
-) -> bool {
-    if let Some(Err(failure)) = cx.page_state.invite.erasing_code.take() {
-        cx.show_failure(failure);
-    }
-    let state = &mut cx.page_state.invite;
-    let is_due = safety::shows_code_before_inviting(synced)
-        && !state.shown.is_empty()
-        && !state.has_seen_code;
-    let Some(mut dialog) = state.code.take().or_else(|| is_due.then(CodeDialog::default)) else {
-        return true;
-    };
-    state.has_seen_code = true;
-    match dialog.ui(ui, cx, synced, None) {
-        DialogResult::Open => cx.page_state.invite.code = Some(dialog),
-        DialogResult::With(true) => {
-            cx.page_state.invite.erasing_code = cx.call(SecureWorkspace {
-                workspace: synced.workspace.id,
-                has_code: true,
-                key: None,
-            });
-        }
-        DialogResult::With(false) | DialogResult::Dismissed => {}
-    }
-    cx.page_state.invite.code.is_none()
-}
-
-/// Offers the recovery code again to a user who has skipped it.
-pub(super) fn draw_code_reminder(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, PageState>,
-    synced: &SyncedWorkspace,
-) {
-    if safety::is_code_overdue(synced)
-        && !cx.page_state.invite.is_open()
-        && feedback::notice(ui, tr!("safety-code-overdue"), Some(tr!("safety-code-show")))
-    {
-        cx.page_state.invite.code = Some(CodeDialog::default());
     }
 }
 

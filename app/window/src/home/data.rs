@@ -9,7 +9,7 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::snapshot::Workspace;
-use muster_sync::node::state::{NodeState, SyncedWorkspace, UnopenedWorkspace};
+use muster_sync::node::state::{NodeState, UnopenedWorkspace};
 use muster_system::local_time;
 
 use crate::page::PageContext;
@@ -76,21 +76,5 @@ impl HomePage {
         let in_keychain = in_keychain.iter().map(|it| it.path.clone()).collect();
         let locked = others.iter().filter_map(|it| Some((it.locked?, it.path.clone()))).collect();
         Self { damaged, locked, in_keychain, reading: node_state.loading_count }
-    }
-}
-
-/// Describes the changes that would be lost if the workspace were removed from this device.
-pub(super) fn describe_loss(synced: &SyncedWorkspace) -> String {
-    if example::is_example(&synced.workspace) {
-        return tr!("home-lost-example").to_owned();
-    }
-    match synced.work_only_here() {
-        0 if synced.sync.folders.is_empty()
-            || synced.sync.peers.values().any(|it| it.has_everything) =>
-        {
-            tr!("home-lost-nothing").to_owned()
-        }
-        0 => tr!("home-lost-folder").to_owned(),
-        n => tr!("home-lost-changes", n = n),
     }
 }

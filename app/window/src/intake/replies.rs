@@ -9,7 +9,7 @@ mod reply;
 mod rest;
 mod split_row;
 
-use std::{path::PathBuf, sync::Arc};
+use std::sync::Arc;
 
 use egui::{RichText, Ui};
 use muster_core::{
@@ -22,8 +22,8 @@ use muster_model::{
     rights::Permission,
     snapshot::{GuestHistory, Workspace},
 };
+use muster_system::decrypted_copies::DecryptedCopy;
 use muster_system::local_time;
-use tempfile::TempDir;
 
 use super::PageState;
 use crate::{
@@ -69,9 +69,9 @@ pub struct RepliesState {
     recording: Task<Outcome<()>>,
     /// The replies that `recording` writes.
     recorded: Option<RecordReplies>,
-    opening: Task<(TempDir, PathBuf), String>,
+    opening: Task<DecryptedCopy, String>,
     /// Folders with copies of attachments that other programs show.
-    open_copies: Vec<TempDir>,
+    open_copies: Vec<DecryptedCopy>,
 }
 
 impl RepliesState {
@@ -132,9 +132,9 @@ pub fn show(
 pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
     match cx.page_state.replies.opening.take() {
         None => {}
-        Some(Ok((folder, path))) => {
-            cx.page_state.replies.open_copies.push(folder);
-            cx.push_effect(Effect::OpenFile(path));
+        Some(Ok(copy)) => {
+            cx.push_effect(Effect::OpenFile(copy.path().to_owned()));
+            cx.page_state.replies.open_copies.push(copy);
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, "")),
     }

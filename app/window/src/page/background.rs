@@ -53,7 +53,7 @@ pub fn draw_setting<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
         text::small(ui, &advice.remedy);
         return;
     }
-    let is_on = cx.state.background == BackgroundState::On;
+    let is_on = cx.state.background.is_on();
     let mut tick = BackgroundTick { is_ticked: Some(is_on) };
     tick.ui(ui, cx.state.background);
     if tick.is_ticked != Some(is_on) {

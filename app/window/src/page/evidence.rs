@@ -10,7 +10,7 @@ use muster_core::{
 };
 use muster_scoring::answer::evidence::{Evidence, EvidenceContent};
 use muster_sync::node::{command::OpenedFile, state::SyncedWorkspace};
-use tempfile::TempDir;
+use muster_system::decrypted_copies::DecryptedCopy;
 
 use super::PageContext;
 use crate::{
@@ -33,10 +33,10 @@ pub struct EvidenceState {
     /// saved.
     opens_file: bool,
     /// A temporary copy that is being written: its folder and path.
-    opening: Task<(TempDir, PathBuf), String>,
+    opening: Task<DecryptedCopy, String>,
     /// Folders with copies that other programs have open. They are deleted when the window is
     /// closed.
-    open_copies: Vec<TempDir>,
+    open_copies: Vec<DecryptedCopy>,
 }
 
 /// An attached file or link.
@@ -133,9 +133,9 @@ fn start_opening_or_saving<D>(ctx: &Context, cx: &mut PageContext<'_, D>) {
 fn open_copied_file<D>(cx: &mut PageContext<'_, D>) {
     match cx.shared.evidence.opening.take() {
         None => {}
-        Some(Ok((folder, path))) => {
-            cx.shared.evidence.open_copies.push(folder);
-            cx.push_effect(Effect::OpenFile(path));
+        Some(Ok(copy)) => {
+            cx.push_effect(Effect::OpenFile(copy.path().to_owned()));
+            cx.shared.evidence.open_copies.push(copy);
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, "")),
     }

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
-use muster_core::{setup::safety, text::i18n::tr};
+use muster_core::{import::file_kind::client_file_name, setup::safety, text::i18n::tr};
 use muster_sync::{format::keys::identity::RecoverySecret, node::state::SyncedWorkspace};
-use tempfile::TempDir;
+use muster_system::decrypted_copies::DecryptedCopy;
 
 use crate::{
-    bridge::requests::ReadKeptCode,
+    bridge::requests::{EraseRecoveryCode, ReadKeptCode},
     command::{Effect, Effects},
     files,
     page::PageContext,
@@ -23,7 +23,7 @@ use crate::{
 };
 
 // Not translated: names of files.
-const CODE_FILE: &str = "muster-recovery-code.txt";
+const CODE_FILE: &str = "muster-recovery-code";
 const PAGE_FILE: &str = "muster-recovery-code.html";
 
 /// A recovery code with the places in which it must not be saved.
@@ -51,7 +51,7 @@ impl ShownCode<'_> {
         files::save_checked(
             ctx,
             tr!("safety-code-save-title"),
-            CODE_FILE,
+            &client_file_name(&[CODE_FILE, self.workspace_name()], "txt"),
             text.into_bytes(),
             move |path| {
                 safety::check_code_file(path, folders.iter().map(PathBuf::as_path))
@@ -81,16 +81,16 @@ pub struct CodeCopies {
     saving: Task<PathBuf, String>,
     /// The file that holds the code, or the reason why it wasn't written.
     saved: Option<Result<PathBuf, String>>,
-    printing: Task<(TempDir, PathBuf), String>,
-    /// Folder of the page that is printed. It is deleted with this value, when the dialog closes.
-    page_folder: Option<TempDir>,
+    printing: Task<DecryptedCopy, String>,
+    /// The page that is printed. It is deleted with this value, when the dialog closes.
+    page: Option<DecryptedCopy>,
     is_copied: bool,
 }
 
 impl CodeCopies {
     /// Returns whether the code was printed, saved or copied.
     pub fn has_any(&self) -> bool {
-        self.is_copied || self.page_folder.is_some() || matches!(self.saved, Some(Ok(_)))
+        self.is_copied || self.page.is_some() || matches!(self.saved, Some(Ok(_)))
     }
 
     /// Draws the code and its buttons.
@@ -133,9 +133,9 @@ impl CodeCopies {
     fn poll(&mut self, effects: &mut Effects) {
         self.saved = self.saving.take().or(self.saved.take());
         match self.printing.take() {
-            Some(Ok((folder, page))) => {
-                self.page_folder = Some(folder);
-                effects.push(Effect::OpenFile(page));
+            Some(Ok(page)) => {
+                effects.push(Effect::OpenFile(page.path().to_owned()));
+                self.page = Some(page);
             }
             Some(Err(sentence)) => {
                 effects.push(Effect::ShowMessage(ToastKind::Error, sentence, String::new()));
@@ -145,14 +145,22 @@ impl CodeCopies {
     }
 }
 
-/// The dialog that hands over the recovery code which this device still keeps.
+/// The dialog that hands over the recovery code which this device still keeps, and then erases it.
 #[derive(Debug, Default)]
 pub struct CodeDialog {
+    /// Whether the user can't go on without the code.
+    is_required: bool,
     code: Option<Task<Option<RecoverySecret>>>,
     copies: CodeCopies,
+    erasing: Task<()>,
 }
 
 impl CodeDialog {
+    /// Returns one that only taking the code closes.
+    pub fn required() -> Self {
+        Self { is_required: true, ..Self::default() }
+    }
+
     /// Draws the dialog. The result says whether the user has the code. `new_folder` is about to
     /// become a backup.
     pub fn ui<D>(
@@ -162,13 +170,21 @@ impl CodeDialog {
         synced: &SyncedWorkspace,
         new_folder: Option<&Path>,
     ) -> DialogResult<bool> {
-        let reading = self
-            .code
-            .get_or_insert_with(|| cx.call(ReadKeptCode { workspace: synced.workspace.id }));
+        let workspace = synced.workspace.id;
+        if self.erasing.poll().value().is_some() {
+            return DialogResult::With(true);
+        }
+        let reading = self.code.get_or_insert_with(|| cx.call(ReadKeptCode { workspace }));
         reading.poll();
         let code = reading.value().and_then(Option::as_ref).map(RecoverySecret::to_text);
+        let failure = reading.error().or(self.erasing.error());
+        // A fault must not lock the user out of their data.
+        let can_wait = !self.is_required || failure.is_some();
+        self.copies.poll(cx.effects);
+        // A click on Copy counts from the next frame, so that only one button is blue.
+        let has_code = self.copies.has_any();
         let title = tr!("shell-recovery-title");
-        dialog::show(ui, title, 560.0, |ui| {
+        let result = dialog::show(ui, title, 560.0, |ui| {
             dialog::head(ui, title, tr!("safety-code-about"));
             if let Some(code) = &code {
                 let shown = ShownCode {
@@ -179,17 +195,25 @@ impl CodeDialog {
                 };
                 dialog::scrolled(ui, |ui| self.copies.ui(ui, cx.effects, shown));
             }
-            feedback::failure(ui, reading.error());
-            let label = if self.copies.has_any() {
-                tr!("state-direct-continue")
+            feedback::failure(ui, failure);
+            let label = tr!("state-direct-continue");
+            let confirm = if has_code {
+                Button::primary(label)
+                    .why_not(self.erasing.is_running().then_some(tr!("safety-working")))
             } else {
-                tr!("safety-code-confirm")
+                Button::secondary(label).why_not(Some(tr!("safety-code-take-first")))
             };
-            let style = if self.copies.has_any() { Button::primary } else { Button::secondary };
-            let confirm = style(label)
-                .ignores_enter()
-                .why_not(code.is_none().then_some(tr!("safety-code-unread")));
-            dialog::choice(ui, Button::secondary(tr!("safety-later")), confirm)
-        })
+            if can_wait {
+                dialog::choice(ui, Button::secondary(tr!("safety-later")), confirm.ignores_enter())
+            } else {
+                dialog::only_button(ui, confirm.ignores_enter()).map(|()| true)
+            }
+        });
+        match result {
+            DialogResult::With(true) => self.erasing = cx.call(EraseRecoveryCode { workspace }),
+            DialogResult::With(false) | DialogResult::Dismissed if can_wait => return result,
+            DialogResult::Open | DialogResult::With(false) | DialogResult::Dismissed => {}
+        }
+        DialogResult::Open
     }
 }

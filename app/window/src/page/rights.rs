@@ -41,5 +41,5 @@ pub fn may_import_review<D>(cx: &PageContext<'_, D>) -> bool {
 
 /// Returns the safety of the workspace shown, unless it is the example, which is no loss.
 pub fn shown_safety<'a, D>(cx: &PageContext<'a, D>) -> Option<WorkspaceSafety<'a>> {
-    WorkspaceSafety::of(cx.synced_workspace()?, &cx.state.location)
+    WorkspaceSafety::of(cx.synced_workspace()?, &cx.state.location, cx.now)
 }

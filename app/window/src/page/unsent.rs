@@ -1,4 +1,5 @@
-//! The line on Result and Plan that offers a file for changes which travel in no other way.
+//! The line on Result and Plan that offers a file for a request to sign which travels in no other
+//! way.
 
 use egui::Ui;
 use muster_core::{
@@ -13,10 +14,10 @@ use crate::{
     widgets::{Button, text},
 };
 
-/// Draws the line if a member needs the user's request to sign, signature or finished work.
+/// Draws the line if a member needs the user's request to sign.
 pub fn ui<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
     let Some((synced, review)) = cx.synced_workspace().zip(cx.review()) else { return };
-    let note = delivery::describe_unsent_result(synced, review);
+    let note = delivery::describe_unsent_request(synced, review);
     let Some(DeliveryNote { headline, sentence, file: Some(file) }) = note else { return };
     ui.horizontal_wrapped(|ui| {
         text::icon_in(ui, icon::INFO, 16.0, theme::colors(ui).info.ink);

@@ -14,8 +14,12 @@ mod versions;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Align, Layout, ScrollArea, Ui, UiBuilder, Vec2};
-use muster_base::{ids::ReviewId, time::Date};
+use muster_base::{
+    ids::{ActionId, ReviewId},
+    time::Date,
+};
 use muster_core::{
+    plan::PlanView,
     result::{page::DECISION_ROOM, site_comparison},
     text::{advice::Advice, i18n::tr},
     use_case::{FollowUp, Outcome},
@@ -34,6 +38,7 @@ use crate::{
     command::Effects,
     files,
     page::{PageContext, memo::PageMemo, names},
+    route::Route,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -74,6 +79,7 @@ pub struct ShareState {
     missing_name: Option<&'static str>,
     options: ReportForm,
     versions: PageMemo<(ReviewId, Date), Versions>,
+    old_news: PageMemo<(ReviewId, Date), Option<(String, ActionId)>>,
     preview: preview::PagePreview,
     package: package::PackageList,
     plan_file: plan_file::PlanExportState,
@@ -208,6 +214,7 @@ fn draw_view_column(
 
 fn draw_view(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInput) {
     let versions = Versions::find(cx, input);
+    ui.scope(|ui| offer_to_ask_first(ui, cx, input));
     let state = &mut cx.page_state.share;
     ui.scope(|ui| versions.draw_choice(ui, &mut state.options, input));
     if state.view == Some(ShareView::Options) {
@@ -217,6 +224,32 @@ fn draw_view(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInp
         package::ui(ui, cx, input);
     } else {
         state.preview.ui(ui, input, &state.options);
+    }
+}
+
+/// Offers to ask the owners whose actions the page would call overdue on old news.
+fn offer_to_ask_first(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &ReportInput) {
+    let workspace = &input.workspace.workspace;
+    if workspace.news.last_heard.is_empty()
+        || cx.page_state.share.options.version.is_some()
+        || workspace.is_overtaken(&input.review)
+        || cx.why_not(Permission::ImportReplies).is_some()
+    {
+        return;
+    }
+    let today = local_time::local_day(cx.now);
+    let find = || PlanView::new(workspace, &input.review, today).describe_old_news();
+    let old_news = cx.page_state.share.old_news.get_or_compute(
+        &input.workspace,
+        (input.review.id, today),
+        find,
+    );
+    if let Some((sentence, action)) = old_news.as_ref()
+        && feedback::notice(ui, &format!("{sentence}."), Some(tr!("status-ask")))
+    {
+        store_decision(cx);
+        cx.page_state.share.view = None;
+        cx.route(Route::AskStatus(Some(*action)));
     }
 }
 

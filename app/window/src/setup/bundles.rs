@@ -99,9 +99,13 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
 fn draw_not_joined(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) -> BundleStage {
     let result = dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("bundles-not-here"), tr!("bundles-not-here-remedy"));
-        dialog::confirm(ui, Button::primary(tr!("welcome-restore")))
+        dialog::choice(
+            ui,
+            Button::secondary(tr!("welcome-restore")),
+            Button::primary(tr!("shell-close")),
+        )
     });
-    if result == DialogResult::With(true)
+    if result == DialogResult::With(false)
         && let Some(path) = cx.page_state.bundles.backup.take()
     {
         restore::open_backup(ui.ctx(), cx, path);

@@ -18,7 +18,7 @@ use crate::{
     command::{Effect, WindowCommand},
     page::{PageContext, rights::shown_safety},
     route::Route,
-    state::sync_status::{self, StatusEntry, Urgency},
+    state::sync_status::{self, Remedy, StatusEntry, Urgency},
     theme::{
         self,
         icon::{self, Icon},
@@ -173,11 +173,17 @@ fn draw_entry(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, entry: &StatusEn
         layout::stack(ui, 2.0, |ui| {
             text::body(ui, &labels::capitalize(&entry.text));
             text::optional(ui, text::small, &entry.detail);
-            if let Some(screen) = entry.settled_on
-                && Button::link(screen.go_title()).ui(ui).clicked()
-            {
-                cx.push_effect(Effect::Go(screen));
-                cx.page_state.exchange.is_open = false;
+            match entry.remedy {
+                Some(Remedy::Page(screen)) if Button::link(screen.go_title()).ui(ui).clicked() => {
+                    cx.push_effect(Effect::Go(screen));
+                    cx.page_state.exchange.is_open = false;
+                }
+                Some(Remedy::Passphrase)
+                    if Button::secondary(tr!("safety-set-passphrase")).ui(ui).clicked() =>
+                {
+                    cx.route(Route::SetPassphrase);
+                }
+                Some(Remedy::Page(_) | Remedy::Passphrase) | None => {}
             }
         });
     });

@@ -56,6 +56,8 @@ pub struct RestoreState {
     allows_old_code: bool,
     /// Whether the backup is a workspace of this device whose key can't be unlocked.
     is_locked: bool,
+    /// Whether that is because its passphrase is forgotten.
+    had_passphrase: bool,
 }
 
 #[derive(Debug)]
@@ -125,9 +127,11 @@ pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
 
 /// Opens the dialog for the workspace at `path`, whose key can't be unlocked.
 pub(crate) fn open_for_locked(cx: &mut PageContext<'_, PageState>, path: PathBuf) {
+    let mut unopened = cx.node_state.unopened.iter();
+    let had_passphrase = unopened.any(|it| it.path == path && !it.needs_keychain);
     let backup = Some(Ok(Backup::Folder(path)));
     cx.page_state.restore =
-        Some(RestoreState { backup, is_locked: true, ..RestoreState::default() });
+        Some(RestoreState { backup, is_locked: true, had_passphrase, ..RestoreState::default() });
 }
 
 /// Opens the dialog for the workspace shown.
@@ -222,8 +226,11 @@ fn draw_confirmations(ui: &mut Ui, state: &mut RestoreState, failure: Option<&Ad
 /// the dialog is closed.
 pub(super) fn finish_restoring(cx: &mut PageContext<'_, PageState>) {
     if let Some(mut outcome) = cx.page_state.welcome.restoring.take_value() {
-        cx.page_state.restore = None;
+        let had_passphrase = cx.page_state.restore.take().is_some_and(|it| it.had_passphrase);
         cx.push_effect(Effect::Open(outcome.facts.workspace));
+        if had_passphrase {
+            cx.route(Route::SetPassphrase);
+        }
         // The earlier device is listed at once where it can be revoked.
         if let Some(me) = outcome.facts.member.filter(|_| outcome.facts.has_earlier_device) {
             cx.route(Route::DevicesOf(me));

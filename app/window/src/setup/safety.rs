@@ -1,5 +1,5 @@
-//! The dialog with the recovery code, the backup folder and the protection of the key. Only the
-//! user opens it.
+//! The dialog with the recovery code, the backup folder and the protection of the key. It opens by
+//! itself only for the code, once there is something to lose.
 
 mod data;
 
@@ -10,18 +10,17 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::{
         add_folder::{AddFolder, FolderAdded},
-        safety::WorkspaceSafety,
+        safety::{WorkspaceSafety, usual_backup_folder},
     },
     text::{advice::Advice, i18n::tr},
     use_case::Outcome,
 };
 use muster_sync::{node::state::SafetyStep, store::KeyProtection, transport::folder::FolderKind};
-use muster_system::data_location::DataFolderKind;
 
 use self::data::SafetyForm;
 use super::PageState;
 use crate::{
-    bridge::safety::{MoveKeyToKeychain, SecureWorkspace},
+    bridge::safety::{MoveKeyToKeychain, ProtectKey},
     files,
     page::{PageContext, recovery_code::CodeDialog, rights::shown_safety},
     task::Task,
@@ -42,9 +41,11 @@ pub struct SafetyDialogState {
     moving_key: Option<Task<()>>,
     /// The backup folder that is being added, and the choices that are carried out only if that
     /// works.
-    adding: Option<(Task<Outcome<FolderAdded>>, SecureWorkspace)>,
+    adding: Option<(Task<Outcome<FolderAdded>>, Option<ProtectKey>)>,
     /// The user's choices while they are carried out. They go on if the dialog is closed.
-    securing: Task<Option<Advice>>,
+    securing: Task<()>,
+    /// Whether the user has been made to take the recovery code.
+    was_code_required: bool,
 }
 
 impl SafetyDialogState {
@@ -53,20 +54,25 @@ impl SafetyDialogState {
     }
 }
 
-/// The thing that the user has asked to set up.
+/// The thing to set up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Subject {
-    /// The backup. The key gets the protection that suits the data folder.
+    /// The backup.
     Backup,
     /// The protection of the key.
     Key,
+    /// A passphrase for the key.
+    Passphrase,
+    /// The recovery code, which has become due. A backup may follow.
+    Code,
 }
 
 #[derive(Debug)]
 struct SafetyDialog {
     form: SafetyForm,
     subject: Subject,
-    code: CodeDialog,
+    /// The first step, while this device keeps the recovery code.
+    code: Option<CodeDialog>,
     /// The search for a cloud folder, or the user's choice of a folder.
     choosing: Task<PathBuf, String>,
     /// Reason why the last attempt failed.
@@ -76,16 +82,36 @@ struct SafetyDialog {
 /// Opens the dialog for the workspace shown.
 pub fn open(ctx: &Context, cx: &mut PageContext<'_, PageState>, subject: Subject) {
     let Some(safety) = shown_safety(cx) else { return };
-    let search = safety.location.cloud_search.clone();
-    let find = move || search.find_folder().map(|it| Ok(it.path));
-    let choosing = if subject == Subject::Backup && safety.needs_backup() {
-        Task::spawn(ctx.clone(), find)
-    } else {
-        Task::Idle
+    let wants_folder = match subject {
+        Subject::Backup => safety.needs_backup(),
+        Subject::Code => safety.offers_backup_with_code(),
+        Subject::Key | Subject::Passphrase => false,
     };
-    let form = SafetyForm::new(safety);
+    let search = safety.location.cloud_search.clone();
+    let choosing = match usual_backup_folder(cx.node_state) {
+        _ if !wants_folder => Task::Idle,
+        Some(usual) => Task::Done(Ok(usual.to_owned())),
+        None => Task::spawn(ctx.clone(), move || search.find_folder().map(|it| Ok(it.path))),
+    };
+    let form = SafetyForm::new(safety, subject);
+    let code =
+        if subject == Subject::Code { CodeDialog::required() } else { CodeDialog::default() };
+    let code = safety.synced.sync.safety.keeps_recovery_code.then_some(code);
     cx.page_state.safety.dialog =
-        Some(SafetyDialog { form, subject, code: CodeDialog::default(), choosing, problem: None });
+        Some(SafetyDialog { form, subject, code, choosing, problem: None });
+}
+
+/// Opens the dialog when the recovery code becomes due. Returns whether it is open for that reason:
+/// other dialogs then wait.
+pub(crate) fn interrupts(ctx: &Context, cx: &mut PageContext<'_, PageState>) -> bool {
+    let Some(safety) = shown_safety(cx) else { return false };
+    let state = &cx.page_state.safety;
+    let may_open = !state.is_open() && !state.was_code_required && cx.read_only().is_none();
+    if may_open && cx.state.screen.needs_workspace() && safety.is_due(SafetyStep::Code) {
+        cx.page_state.safety.was_code_required = true;
+        open(ctx, cx, Subject::Code);
+    }
+    cx.page_state.safety.dialog.as_ref().is_some_and(|it| it.subject == Subject::Code)
 }
 
 /// Moves the key into the keychain when that is due, and reports the outcome of the dialog.
@@ -95,7 +121,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
         cx.page_state.safety.adding.take_if(|(task, _)| !task.poll().is_running())
     {
         cx.page_state.safety.securing = match adding.take() {
-            Some(Ok(_)) => cx.call(request),
+            Some(Ok(_)) => protect_key(cx, request),
             Some(Err(failure)) => Task::Done(Err(failure)),
             None => Task::Idle,
         };
@@ -105,21 +131,23 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
         (None, _) => {}
         (Some(Err(failure)), Some(dialog)) => dialog.problem = Some(failure),
         (Some(Err(failure)), None) => cx.show_failure(failure),
-        (Some(Ok(key_problem)), _) => {
-            state.dialog = None;
-            if let Some(Advice { headline, remedy }) = key_problem {
-                // The keychain isn't asked again before the next start.
-                state.moving_key = Some(Task::Idle);
-                cx.show_warning(&headline, &remedy);
-            }
-        }
+        (Some(Ok(())), _) => state.dialog = None,
     }
     let state = &cx.page_state.safety;
-    let is_idle = state.moving_key.is_none() && state.dialog.is_none();
+    // The user may be about to choose another protection.
+    let is_choosing = state.dialog.as_ref().is_some_and(|it| it.form.key.is_some());
+    let is_idle = state.moving_key.is_none() && !is_choosing && !state.securing.is_running();
     if is_idle && cx.read_only().is_none() && safety.is_due(SafetyStep::KeyProtection) {
         let workspace = safety.synced.workspace.id;
         cx.page_state.safety.moving_key = Some(cx.call(MoveKeyToKeychain { workspace }));
     }
+}
+
+fn protect_key(cx: &mut PageContext<'_, PageState>, request: Option<ProtectKey>) -> Task<()> {
+    let Some(request) = request else { return Task::Done(Ok(())) };
+    // Whatever becomes of the user's choice, the keychain isn't asked again before the next start.
+    cx.page_state.safety.moving_key = Some(Task::Idle);
+    cx.call(request)
 }
 
 fn apply_choices(cx: &mut PageContext<'_, PageState>, workspace: WorkspaceId, form: &SafetyForm) {
@@ -130,7 +158,7 @@ fn apply_choices(cx: &mut PageContext<'_, PageState>, workspace: WorkspaceId, fo
                 cx.run(AddFolder { workspace, path, kind: FolderKind::Backup, replaces: None });
             cx.page_state.safety.adding = Some((adding, request));
         }
-        None => cx.page_state.safety.securing = cx.call(request),
+        None => cx.page_state.safety.securing = protect_key(cx, request),
     }
 }
 
@@ -139,21 +167,26 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let Some(safety) = shown_safety(cx) else { return };
     let Some(mut open) = cx.page_state.safety.dialog.take() else { return };
     open.poll();
-    if safety.synced.sync.safety.keeps_recovery_code && !open.form.has_code {
-        let result = open.code.ui(ui, cx, safety.synced, open.form.folder.as_deref());
-        open.form.has_code = result == DialogResult::With(true);
-        if open.form.has_code || result == DialogResult::Open {
-            cx.page_state.safety.dialog = Some(open);
+    if let Some(code) = &mut open.code {
+        match code.ui(ui, cx, safety.synced, open.form.folder.as_deref()) {
+            DialogResult::Open => return cx.page_state.safety.dialog = Some(open),
+            DialogResult::With(true)
+                if open.subject != Subject::Code || safety.offers_backup_with_code() =>
+            {
+                open.code = None;
+            }
+            DialogResult::With(_) | DialogResult::Dismissed => return,
         }
-        return;
     }
     let is_working =
         cx.page_state.safety.securing.is_running() || cx.page_state.safety.adding.is_some();
     let waiting = is_working.then(|| tr!("safety-working").to_owned());
-    let (title, about) = match open.subject {
-        Subject::Backup => (tr!("safety-title"), tr!("safety-folder-about")),
-        Subject::Key => (tr!("safety-open"), ""),
+    let (title, about) = if open.has_folder_section() {
+        (tr!("safety-title"), tr!("safety-folder-about"))
+    } else {
+        (tr!("safety-open"), "")
     };
+    let lacks_folder = open.lacks_folder(safety);
     let result = dialog::show(ui, title, 560.0, |ui| {
         dialog::head(ui, title, about);
         dialog::scrolled(ui, |ui| open.draw_sections(ui, safety));
@@ -161,7 +194,8 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         let why_not = waiting.or_else(|| open.form.why_not());
         let label =
             if open.form.folder.is_some() { tr!("safety-start") } else { tr!("safety-done") };
-        let confirm = Button::primary(label).ignores_enter().why_not(why_not.as_deref());
+        let style = if lacks_folder { Button::secondary } else { Button::primary };
+        let confirm = style(label).ignores_enter().why_not(why_not.as_deref());
         dialog::choice(ui, Button::secondary(tr!("safety-later")), confirm)
     });
     match result {
@@ -169,6 +203,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         DialogResult::With(true) => {
             open.problem = None;
             apply_choices(cx, safety.synced.workspace.id, &open.form);
+            ui.ctx().request_repaint();
         }
         DialogResult::With(false) | DialogResult::Dismissed => return,
     }
@@ -180,25 +215,26 @@ impl SafetyDialog {
         self.form.folder = self.choosing.take().and_then(Result::ok).or(self.form.folder.take());
     }
 
+    fn has_folder_section(&self) -> bool {
+        matches!(self.subject, Subject::Backup | Subject::Code)
+    }
+
+    /// Returns whether choosing a folder is the next step.
+    fn lacks_folder(&self, safety: WorkspaceSafety<'_>) -> bool {
+        self.has_folder_section() && self.form.folder.is_none() && !safety.has_backup_folder()
+    }
+
     fn draw_sections(&mut self, ui: &mut Ui, safety: WorkspaceSafety<'_>) {
-        if self.subject == Subject::Backup {
+        if self.has_folder_section() {
             self.draw_folder(ui, safety);
         }
-        // A portable program has no keychain, so its user has to choose.
-        if let Some(chosen) = self.form.key
-            && (self.subject == Subject::Key || safety.location.kind == DataFolderKind::Portable)
-        {
+        if let Some(chosen) = self.form.key {
             layout::card(ui, |ui| self.draw_key(ui, chosen, safety));
-        }
-        if self.form.has_code {
-            ui.horizontal_wrapped(|ui| {
-                text::small(ui, tr!("safety-code-erased"));
-                self.form.has_code = !Button::link(tr!("safety-code-again")).ui(ui).clicked();
-            });
         }
     }
 
     fn draw_folder(&mut self, ui: &mut Ui, safety: WorkspaceSafety<'_>) {
+        let style = if self.lacks_folder(safety) { Button::primary } else { Button::secondary };
         let mut warnings = Vec::new();
         for finding in safety.findings() {
             let sentence = finding.describe(&safety.synced.workspace.name);
@@ -217,7 +253,7 @@ impl SafetyDialog {
             let has_one = self.form.folder.is_some() || safety.has_backup_folder();
             let label =
                 if has_one { tr!("safety-folder-other") } else { tr!("safety-folder-choose") };
-            if Button::secondary(label).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
+            if style(label).ignores_enter().icon(icon::FOLDER_OPEN).ui(ui).clicked() {
                 let title = tr!("safety-folder-title");
                 let keep = |it: &Path| Ok(it.to_owned());
                 self.choosing = files::open_folder_with(ui.ctx(), title, keep);

@@ -73,12 +73,16 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     if !matches!(screen, Screen::Plan | Screen::Result) {
         plan::save_open_cells(&mut cx.for_plan());
     }
+    if safety::interrupts(ui.ctx(), &mut cx.for_setup()) {
+        return safety::ui(ui, &mut cx.for_setup());
+    }
     discuss::check_form::draw_dialog(ui, &mut cx.for_discuss());
     result::share::ui(ui, &mut cx.for_result());
     bundles::ui(ui, &mut cx.for_setup());
     join_file::ui(ui, &mut cx.for_setup());
     ask::ui(ui, &mut cx.for_collect());
     collect::add::ui(ui, &mut cx.for_collect());
+    collect::old_computer::ui(ui, &mut cx.for_collect());
     let activity = sync_activity(cx);
     invite::ui(ui, &mut cx.for_collect(), activity);
     let is_syncing = activity.on_network || activity.in_folders;
@@ -200,7 +204,8 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         }
         Route::ReadTable(path) => dropped_files::read_answers(ctx, cx, path),
         Route::Thank => write_email(ctx, cx, RequestMedium::Thanks),
-        Route::EmailAnswers => write_email(ctx, cx, RequestMedium::Answers),
+        Route::Email(work) => write_email(ctx, cx, RequestMedium::Work(work)),
+        Route::SetPassphrase => safety::open(ctx, &mut cx.for_setup(), safety::Subject::Passphrase),
         Route::EmailNewRelay => write_email(ctx, cx, RequestMedium::NewRelay),
         Route::EmailUpdate => write_email(ctx, cx, RequestMedium::Update),
         Route::NoteStates(review, changes) => {

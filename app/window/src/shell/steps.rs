@@ -1,6 +1,7 @@
 //! Carries out a [`NextStep`] in the review shown, whichever page its button was on.
 
 use muster_core::{navigation::screen::Screen, next_step::NextStep};
+use muster_intake::ask::answers::EmailedWork;
 use muster_intake::response::waiting;
 
 use super::page_states::ShellContext;
@@ -68,7 +69,7 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
             cx.page_state.answer.show_answers_of(None);
             answer::send(&mut cx.for_answer());
         }
-        NextStep::EmailAnswers => cx.route(Route::EmailAnswers),
+        NextStep::EmailAnswers => cx.route(Route::Email(EmailedWork::Answers)),
         NextStep::EndCollecting { .. } => cx.route(Route::EndCollecting),
         NextStep::Rate { question, page, .. } => {
             cx.page_state.answer.show_answers_of(None);

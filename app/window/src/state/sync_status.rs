@@ -42,8 +42,15 @@ pub struct StatusEntry {
     pub text: String,
     /// A sentence that explains it; may be empty.
     pub detail: String,
-    /// The page with the remedy, if that isn't Sync and backup.
-    pub settled_on: Option<Screen>,
+    /// Set unless Sync and backup has the remedy anyway.
+    pub remedy: Option<Remedy>,
+}
+
+/// The place at which the user settles a statement.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Remedy {
+    Page(Screen),
+    Passphrase,
 }
 
 impl StatusEntry {
@@ -54,7 +61,7 @@ impl StatusEntry {
 
     /// Creates a statement without an explanation.
     pub fn new(urgency: Urgency, text: impl Into<String>) -> Self {
-        Self { urgency, text: text.into(), detail: String::new(), settled_on: None }
+        Self { urgency, text: text.into(), detail: String::new(), remedy: None }
     }
 }
 

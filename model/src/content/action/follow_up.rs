@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use muster_base::{
     exact::Exact,
-    ids::{ActionId, AssessmentId, CheckId, EditId, Name, NodeId, ReviewId},
+    ids::{ActionId, AssessmentId, CheckId, EditId, MemberId, Name, NodeId, ReviewId},
     time::{Date, Timestamp},
 };
 use muster_scoring::answer::judgement::{Check, FindingStatus};
@@ -124,6 +124,9 @@ pub struct SavedUpdate {
     pub newest: ReviewId,
     /// The heads of the review's dossier, and of a later edition's if that held the plan.
     pub dossiers: BTreeMap<AssessmentId, Vec<EditId>>,
+    /// The [last news](crate::snapshot::news::DeviceNews::last_heard) on the device that saved it.
+    #[serde(default)]
+    pub last_heard: BTreeMap<MemberId, Date>,
 }
 
 /// A facilitator's own words about a result.

@@ -73,6 +73,7 @@ impl WorkspaceViews {
             requests: control.requests.clone(),
             marks: control.marks.clone(),
             names_over_time: control.member_names(),
+            news: crate::snapshot::news::DeviceNews::default(),
             frameworks: self.frameworks.clone(),
             assessments: control.assessments.clone(),
             erased_reviews: control

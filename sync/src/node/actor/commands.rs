@@ -124,7 +124,7 @@ impl NodeActor {
         let open = self.open_workspace(id)?;
         let withdraws =
             edits.iter().any(|it| matches!(it, Edit::FreeText(FreeTextEdit::Withdraw { .. })));
-        let envelopes = open.write(|it| it.save_edits(edits, clock::now()))?;
+        let envelopes = open.save_edits(edits)?;
         if withdraws {
             open.erase_withdrawn_drafts()?;
         }
@@ -228,7 +228,8 @@ impl NodeActor {
         id: WorkspaceId,
     ) -> Result<Vec<u8>, CommandError> {
         let (dir, key) = self.unsaved_text_location(id)?;
-        Ok(unsaved_text::read_unsaved_text(&dir, &key))
+        unsaved_text::read_unsaved_text(&dir, &key)
+            .map_err(|source| CommandError::DataDir { path: dir.unsaved_text_path(), source })
     }
 
     /// Returns the folder and the key for the unsaved text of a workspace.

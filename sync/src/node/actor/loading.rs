@@ -17,6 +17,7 @@ use crate::{
         state::UnopenedWorkspace,
         workspace_dir::{WorkspaceDir, stored_name},
     },
+    store::StoreError,
 };
 
 /// The moment at which the node reads a log that no command has asked for.
@@ -75,7 +76,14 @@ impl NodeActor {
         let locked = is_locked.then(|| dir.workspace());
         let path = dir.folder().to_owned();
         let sentence = self.context.describe_error(err);
-        self.failed_to_open.push(UnopenedWorkspace { path, sentence, locked, needs_keychain });
+        let is_in_use = matches!(err, CommandError::Store(StoreError::Busy));
+        self.failed_to_open.push(UnopenedWorkspace {
+            path,
+            sentence,
+            locked,
+            needs_keychain,
+            is_in_use,
+        });
         self.failed_to_open.sort_by_key(UnopenedWorkspace::id);
     }
 
@@ -96,13 +104,29 @@ impl NodeActor {
     pub(in crate::node) fn load(&mut self, id: WorkspaceId) {
         let dir = self.dir_of(id);
         let Some(identity) = self.unread.remove(&id).filter(|_| dir.exists()) else { return };
-        let opened = opening::open_workspace(&dir, identity);
+        let opened = opening::open_workspace(&dir, identity.clone());
         match opened.and_then(|it| OpenWorkspace::new(dir.clone(), it, self.context.clone())) {
             Ok(open) => drop(self.open_workspaces.insert(id, open)),
-            Err(err) => self.note_unopened(&dir, &err),
+            Err(err) => {
+                self.note_unopened(&dir, &err);
+                if matches!(err, CommandError::Store(StoreError::Busy)) {
+                    self.in_use.insert(id, identity);
+                }
+            }
         }
         self.has_new_workspaces = true;
         self.remove_key_copies();
+    }
+
+    /// Reads the logs again that another process kept from being opened or repaired.
+    pub(in crate::node) fn retry_workspaces_in_use(&mut self) {
+        for (id, identity) in std::mem::take(&mut self.in_use) {
+            self.failed_to_open.retain(|it| it.id() != Some(id));
+            if !self.open_workspaces.contains_key(&id) {
+                self.unread.insert(id, identity);
+                self.load(id);
+            }
+        }
     }
 
     /// Reads the unread log that changed last.

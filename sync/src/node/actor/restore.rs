@@ -3,7 +3,8 @@
 //!
 //! A copy is checked before anything is written. If a restore is interrupted later, repeating it
 //! completes it. On a device that has the workspace, it merges the copy and makes the user an
-//! owner. If the device can no longer unlock its key, it gets a new one.
+//! owner. If the device can no longer unlock its key, it gets a new one, which keeps the
+//! folders and revokes the old device.
 
 use std::path::Path;
 
@@ -279,7 +280,8 @@ impl NodeActor {
             Some(RestoredAs::choose(&preview, request)?)
         };
         let identity = Identity::from_seed(randomness::random_bytes()?);
-        if self.has_lost_key(workspace, &request.source) {
+        let has_lost_key = self.has_lost_key(workspace, &request.source);
+        if has_lost_key {
             self.replace_locked_key(workspace, identity, &request.code)?;
         } else {
             self.create_workspace_if_new(workspace, identity, genesis)?;
@@ -324,6 +326,9 @@ impl NodeActor {
         open.process_changes();
         for file in files {
             open.files.import_files(&[file?], &mut BundleSummary::default())?;
+        }
+        if has_lost_key {
+            open.inherit_from_lost_key()?;
         }
         Ok(workspace)
     }

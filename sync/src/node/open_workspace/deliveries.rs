@@ -1,4 +1,5 @@
-//! Finds the [stage](DeliveryStage) of each submission of the user.
+//! Finds the [stage](DeliveryStage) of everything that a facilitator needs from the user: each
+//! submission, and their ticks, comments and signatures.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,24 +7,48 @@ use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, ReviewId},
     time::Timestamp,
 };
+use muster_model::content::edit::Edit;
+use serde::{Deserialize, Serialize};
 
 use super::OpenWorkspace;
 use crate::{
     format::{index::DevicePrefix, receipt::Holdings},
     node::{
+        clock,
         command::CommandError,
         local_values,
         state::{
             FolderStatus, PeerDevice,
-            delivery::{self, Delivery, DeliveryStage},
+            delivery::{self, Delivery, DeliveryStage, WaitingWork},
         },
     },
-    replica::SubmittedEnvelopes,
+    replica::{Sealing, SubmittedEnvelopes},
     transport::folder::FolderKind,
 };
 
 /// Name of the local value with the submissions that are in a saved bundle.
 const EXPORTED: &str = "exported";
+/// Name of the local value with the [`OwnWork`].
+const OWN_WORK: &str = "own work";
+
+/// The user's latest work other than answers. A facilitator may have it by now.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(super) struct OwnWork {
+    /// See [`WaitingWork::since`].
+    since: Timestamp,
+    envelopes: BTreeSet<EnvelopeId>,
+}
+
+fn is_needed_by_facilitator(edit: &Edit) -> bool {
+    matches!(
+        edit,
+        Edit::Plan { .. }
+            | Edit::FollowUp { .. }
+            | Edit::Comment { .. }
+            | Edit::CommentAction { .. }
+            | Edit::SignOff { .. }
+    )
+}
 
 type Peers = BTreeMap<DeviceId, PeerDevice>;
 
@@ -35,7 +60,62 @@ fn shared(folders: &[FolderStatus]) -> impl Iterator<Item = &FolderStatus> {
 impl OpenWorkspace {
     pub(super) fn read_exported_submissions(&mut self) -> Result<(), CommandError> {
         self.exported_submissions = local_values::read_value(&mut self.replica, EXPORTED)?;
+        self.own_work = local_values::read_value(&mut self.replica, OWN_WORK)?;
         Ok(())
+    }
+
+    /// Writes the user's edits, and follows those that a facilitator needs until one has them.
+    pub(in crate::node) fn save_edits(
+        &mut self,
+        edits: Vec<Edit>,
+    ) -> Result<Vec<EnvelopeId>, CommandError> {
+        let now = clock::now();
+        if self.workspace.is_facilitating() || !edits.iter().any(is_needed_by_facilitator) {
+            return self.write(|it| it.save_edits(edits, now));
+        }
+        let envelopes = self.write(|replica| {
+            // Receipts list only envelopes.
+            replica.set_sealing(Sealing::AtOnce);
+            replica.save_edits(edits, now)
+        })?;
+        match self.synced.sync.waiting_work.map(|it| it.delivery.stage) {
+            None => self.own_work = OwnWork { since: now, envelopes: BTreeSet::new() },
+            Some(DeliveryStage::InBundle | DeliveryStage::InFolder) => self.own_work.since = now,
+            Some(_) => {}
+        }
+        self.own_work.envelopes.extend(&envelopes);
+        // The edits are saved, so the command must not report a failure.
+        if let Err(err) = local_values::write_value(&mut self.replica, OWN_WORK, &self.own_work) {
+            tracing::warn!(%err, "work that waits for a facilitator is known only in this run");
+        }
+        Ok(envelopes)
+    }
+
+    pub(super) fn waiting_work(
+        &self,
+        peers: &Peers,
+        folders: &[FolderStatus],
+    ) -> Option<WaitingWork> {
+        let OwnWork { since, envelopes } = &self.own_work;
+        if envelopes.is_empty() {
+            return None;
+        }
+        let work = SubmittedEnvelopes {
+            operations: envelopes.iter().copied().collect(),
+            own: envelopes.clone(),
+            authors: [self.workspace.device].into(),
+            ..SubmittedEnvelopes::default()
+        };
+        let delivery = self.find_delivery(&work, &[], peers, folders)?;
+        let waiting = WaitingWork { since: *since, changes: envelopes.len(), delivery };
+        (delivery.stage != DeliveryStage::Delivered).then_some(waiting)
+    }
+
+    /// Returns the envelopes by which a saved bundle is known to have the user's submissions and
+    /// other work.
+    fn envelopes_to_deliver(&self) -> impl Iterator<Item = EnvelopeId> {
+        let submissions = self.own_submissions().flat_map(|(_, it)| it.operations);
+        submissions.chain(self.own_work.envelopes.iter().copied())
     }
 
     /// Notes that a bundle with `submissions` was saved. Those that were replaced since are
@@ -46,8 +126,8 @@ impl OpenWorkspace {
     ) -> Result<(), CommandError> {
         let is_exported =
             |it: &EnvelopeId| submissions.contains(it) || self.exported_submissions.contains(it);
-        let current = self.own_submissions().flat_map(|(_, it)| it.operations);
-        let exported: BTreeSet<EnvelopeId> = current.filter(is_exported).collect();
+        let exported: BTreeSet<EnvelopeId> =
+            self.envelopes_to_deliver().filter(is_exported).collect();
         // A workspace that is read-only can still be exported.
         if exported == self.exported_submissions || self.read_only.is_some() {
             return Ok(());
@@ -69,6 +149,7 @@ impl OpenWorkspace {
         let lanes =
             self.workspace.reviews.values().filter_map(|it| it.lanes.get(&self.workspace.me?));
         let sent = lanes.filter_map(|it| it.submitted.as_ref()).map(|(time, _)| *time).max();
+        let sent = sent.max(self.synced.sync.waiting_work.map(|it| it.since));
         let is_later = sent.is_some_and(|it| written.0.saturating_sub(it.0) >= CROSSING_MS);
         if !is_later || !self.workspace.members.get(&sender).is_some_and(delivery::is_facilitator) {
             return Ok(());
@@ -86,7 +167,7 @@ impl OpenWorkspace {
         if member.is_some_and(|it| !delivery::is_facilitator(it)) {
             return Vec::new();
         }
-        self.own_submissions().flat_map(|(_, it)| it.operations).collect()
+        self.envelopes_to_deliver().collect()
     }
 
     /// Returns the user's submissions that have to reach a facilitator.

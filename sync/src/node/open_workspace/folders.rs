@@ -134,7 +134,13 @@ impl OpenWorkspace {
             self.replica.set_local_value(&value_name(path), &[])?;
         }
         self.has_changed = true;
-        self.read_folders()
+        self.read_folders()?;
+        self.store_inheritance();
+        Ok(())
+    }
+
+    pub(super) fn folder_settings(&self) -> Vec<(PathBuf, FolderKind)> {
+        self.folders.iter().map(|it| (it.path.clone(), it.sync.kind())).collect()
     }
 
     /// Returns the folders that a turn visits, the shared ones first, so that a backup gets what

@@ -119,6 +119,15 @@ impl OpenWorkspace {
         }
     }
 
+    /// Tries again to start a network that has failed to, for example because the disk was full.
+    pub(in crate::node) async fn retry_network(&mut self) {
+        if self.synced.sync.has_failed_to_go_online()
+            && let Err(err) = self.update_network().await
+        {
+            tracing::debug!(%err, "the network still doesn't start");
+        }
+    }
+
     async fn start_network(&mut self) -> Result<(), CommandError> {
         let Some(lock) = FileLock::try_take(&self.dir.network_lock())? else {
             return Err(CommandError::NetworkBusy);
@@ -218,7 +227,9 @@ impl OpenWorkspace {
     /// call this one.
     pub(super) fn update_awaited_peers(&mut self) {
         let mut awaited = self.hosts().unwrap_or_default();
-        let mut stages = self.synced.sync.deliveries.values().map(|it| it.stage);
+        let sync = &self.synced.sync;
+        let work = sync.waiting_work.iter().map(|it| &it.delivery);
+        let mut stages = sync.deliveries.values().chain(work).map(|it| it.stage);
         if stages.any(|it| !matches!(it, DeliveryStage::Delivered | DeliveryStage::InFolder)) {
             let facilitators = self.workspace.members.values().filter(|it| is_facilitator(it));
             awaited.extend(facilitators.flat_map(Member::own_devices).map(|it| it.endpoint));

@@ -5,7 +5,7 @@
 //! both sides had the same envelopes. The latest report of each kind is kept, because receipts can
 //! arrive late.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{
     encoding::to_postcard,
@@ -163,6 +163,20 @@ impl OpenWorkspace {
         })
     }
 
+    /// Returns those of `peers` that have every envelope and every attached file of this device.
+    pub(super) fn devices_with_everything(
+        &self,
+        peers: &BTreeMap<DeviceId, PeerDevice>,
+    ) -> BTreeSet<DeviceId> {
+        let has_files = |device: &DeviceId| {
+            let referenced = self.files.referenced_files().keys();
+            let mut here = referenced.filter(|id| self.files.local_files().contains_key(id));
+            here.all(|id| self.has_file(*device, id))
+        };
+        let current = peers.iter().filter(|(_, peer)| peer.has_everything);
+        current.map(|(device, _)| *device).filter(has_files).collect()
+    }
+
     /// Returns the devices that lack an attached file which they can open. A file that no current
     /// device has is lost, and would otherwise count for ever.
     pub(super) fn devices_lacking_files(&self) -> BTreeSet<DeviceId> {
@@ -239,7 +253,7 @@ impl OpenWorkspace {
                 .is_some_and(|it| it.holdings.envelope_count() > to_usize(index.count())),
             fingerprints: receipt.map_or_default(|it| it.fingerprints.clone()),
             lacks: lacks.map_or(0, |it| it.saturating_add(unsent)),
-            unsent: receipt.map_or_default(|it| it.unsent.clone()),
+            unsent: self.unsent_on(device),
             has_current_key: self.has_current_key(device),
             transport: link.map(|it| it.path.transport()),
             other_format: self.other_format_of(device, endpoint),

@@ -74,8 +74,12 @@ impl OpenWorkspace {
             self.check_recovery_code();
             self.read_relay_move();
             let state = self.current_state();
-            // `muster send` may be waiting for this in another process.
-            if !self.links.is_empty() && state.sync.deliveries != self.synced.sync.deliveries {
+            // `muster send` may be waiting for this in another process, and `muster review end` has
+            // to know of drafts.
+            let has_moved = state.sync.deliveries != self.synced.sync.deliveries
+                || state.sync.waiting_work != self.synced.sync.waiting_work
+                || state.workspace.news.unsent != self.synced.workspace.news.unsent;
+            if has_moved && !self.links.is_empty() {
                 self.save_last_seen();
             }
             if !state.is_same(&self.synced) {
@@ -200,6 +204,7 @@ impl OpenWorkspace {
         self.update_snapshot();
         self.refresh_progress();
         self.note_connected_members();
+        self.update_news();
         self.files.update_references(&self.workspace);
         if self.workspace.erasure_count() > erasures_before {
             self.delete_erased_files();

@@ -11,7 +11,10 @@ use muster_model::control::op::SyncSwitch;
 
 use super::OpenWorkspace;
 use crate::{
-    format::direct_sync::{DirectSync, RelayMove},
+    format::{
+        direct_sync::{DirectSync, RelayMove},
+        index::DevicePrefix,
+    },
     node::{clock, command::CommandError},
     transport::net::{self, OldRelays},
 };
@@ -63,6 +66,13 @@ impl OpenWorkspace {
         })
     }
 
+    fn has_envelope(&self, device: DeviceId, author: DeviceId, id: EnvelopeId) -> bool {
+        let group = DevicePrefix::of_device(&author);
+        self.holdings_of(device).any(|holdings| {
+            holdings.missing_in_group(self.replica.index(), group).all(|it| it != id)
+        })
+    }
+
     /// Returns the other devices that aren't known to have followed the move.
     pub(super) fn devices_left_behind(&self) -> BTreeSet<DeviceId> {
         let mut devices = BTreeSet::new();
@@ -74,7 +84,14 @@ impl OpenWorkspace {
             let joined_before = member.is_some_and(|(it, _)| it.joined <= relay_move.at);
             let is_affected = self.last_seen.contains_key(&device)
                 || joined_before && self.replica.team_folder().is_none();
-            if self.is_at_team_relay(&endpoint).map_or(is_affected, |has_moved| !has_moved) {
+            let is_behind = match relay_move.new_token {
+                // An address doesn't tell which token its device has.
+                Some((author, op)) => is_affected && !self.has_envelope(device, author, op),
+                None => {
+                    self.is_at_team_relay(&endpoint).map_or(is_affected, |has_moved| !has_moved)
+                }
+            };
+            if is_behind {
                 devices.insert(device);
             }
         }

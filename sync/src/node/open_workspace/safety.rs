@@ -36,7 +36,11 @@ pub(super) struct Precautions {
 }
 
 impl Precautions {
-    pub(super) fn to_state(&self, replica: &Replica) -> SafetyState {
+    pub(super) fn to_state(
+        &self,
+        replica: &Replica,
+        complete_devices: BTreeSet<DeviceId>,
+    ) -> SafetyState {
         let keeps_recovery_code = self.kept_code.is_some();
         let steps_taken = self.steps_taken.clone();
         SafetyState {
@@ -45,6 +49,7 @@ impl Precautions {
             code_access: self.code_access,
             closed_to_code: replica.reviews_closed_to_code(),
             steps_taken,
+            complete_devices,
         }
     }
 }

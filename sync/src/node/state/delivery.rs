@@ -8,7 +8,7 @@
 //! known to have it, with every answer that it pins. That knowledge comes from the device itself,
 //! by a connection or a signed receipt.
 
-use muster_base::ids::MemberId;
+use muster_base::{ids::MemberId, time::Timestamp};
 use muster_model::{
     control::{Member, ReviewState, op::Role},
     snapshot::{Review, Workspace},
@@ -69,4 +69,14 @@ pub(in crate::node) fn nearest_facilitator<'a>(
         (heard, std::cmp::Reverse(member.seniority))
     };
     workspace.members.values().filter(|it| is_facilitator(it)).max_by_key(rank).map(|it| it.id)
+}
+
+/// Work other than answers that a facilitator needs from this device, and doesn't have yet.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct WaitingWork {
+    /// Time of its oldest part that hasn't left.
+    pub since: Timestamp,
+    /// Number of its envelopes.
+    pub changes: usize,
+    pub delivery: Delivery,
 }

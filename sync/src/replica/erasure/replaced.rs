@@ -1,15 +1,16 @@
-//! Erasure of the free text that a respondent has replaced by sending a blind review again.
+//! Erasure of the free text that its author has replaced or deleted.
 //!
-//! A sender can't know whether collecting has ended, so Send erases nothing. The device orders the
-//! erasure once it sees that the later answers count. It names only texts that it wrote itself, so
-//! that backups follow without asking.
+//! An author can't know whether collecting has ended, so a change erases nothing by itself. A
+//! respondent in a blind review orders the erasure once their device sees that the later answers
+//! count. Others edit their notes until the review is finished, and each order rewrites the log, so
+//! they give one order then. An order names only texts that its device wrote.
 
 use std::collections::BTreeSet;
 
 use muster_base::{encoding::to_postcard, ids::ReviewId, time::Timestamp};
-use muster_model::control::{
-    fold::FoldedReview,
-    op::{ControlOp, Secrecy},
+use muster_model::{
+    control::{ReviewState, fold::FoldedReview, op::ControlOp},
+    snapshot::drafts::answers_in_drafts,
 };
 
 use crate::{
@@ -22,14 +23,11 @@ use crate::{
 const SENT_REVIEWS: &str = "sent-reviews";
 
 impl Replica {
-    /// Notes that this device has sent answers to `review`, whose text a later Send may replace.
+    /// Notes that this device has written answers in `review`, whose text may be replaced.
     pub(in crate::replica) fn expect_replaced_text(
         &mut self,
         review: ReviewId,
     ) -> Result<(), StoreError> {
-        if self.control().review(review).is_none_or(|it| it.secrecy != Secrecy::Blind) {
-            return Ok(());
-        }
         let mut reviews = self.read_set(SENT_REVIEWS)?;
         if reviews.insert(review) { self.store_sent_reviews(&reviews) } else { Ok(()) }
     }
@@ -43,7 +41,11 @@ impl Replica {
         let Some(member) = self.me() else { return Ok(false) };
         let mut has_ordered = false;
         for review in self.read_set::<ReviewId>(SENT_REVIEWS)? {
-            if !self.control().review(review).is_some_and(FoldedReview::is_pinned) {
+            let is_due = |it: &FoldedReview| {
+                it.state == ReviewState::Closed
+                    || it.is_pinned() && answers_in_drafts(it.secrecy, self.my_role())
+            };
+            if !self.control().review(review).is_some_and(is_due) {
                 continue;
             }
             self.read_review(review)?;

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::{
-    ids::{EnvelopeId, InviteId},
+    ids::{DeviceId, EnvelopeId, InviteId},
     time::Timestamp,
 };
 use muster_model::control::op::{ControlOp, SyncSwitch};
@@ -40,14 +40,13 @@ impl Replica {
             if old.operator().is_none() || new.operator().is_none() {
                 // An owner who turns relays off wants none to be contacted.
                 latest = None;
-            } else if old.operator() != new.operator() {
+            } else if old != new {
                 // A founder who is alone leaves no one behind.
                 if has_second_device || !invites.is_empty() {
-                    let change = RelayChange { old, new, at: line.at };
+                    let change = RelayChange { old, new, at: line.at, op: (line.device, line.op) };
                     latest = Some(begin_move(latest, change, invites.clone()));
                 }
             } else if let Some(current) = &mut latest
-                && old == new
                 // Two owners may enter the same relay independently, which ends nothing.
                 && self.state.views.required_operations(&[line.op]).any(|it| it == old_op)
             {
@@ -70,11 +69,12 @@ fn begin_move(
     change: RelayChange,
     earlier_invites: BTreeSet<InviteId>,
 ) -> RelayMove {
-    let RelayChange { old, new, at } = change;
+    let RelayChange { old, new, at, op } = change;
+    let new_token = (old.operator() == new.operator()).then_some(op);
     let mut from = earlier.map_or_default(|it| it.old_relays(at).to_vec());
-    from.retain(|it| it.operator() != new.operator());
     from.push(old);
-    RelayMove { at, from, earlier_invites }
+    from.retain(|it| it.operator() != new.operator());
+    RelayMove { at, from, earlier_invites, new_token }
 }
 
 /// A change of the switch from one relay to another.
@@ -82,4 +82,5 @@ struct RelayChange {
     old: DirectSync,
     new: DirectSync,
     at: Timestamp,
+    op: (DeviceId, EnvelopeId),
 }

@@ -217,6 +217,7 @@ impl Replica {
     ) -> WriteResult {
         let me = self.me().ok_or(Refusal::NotAdmitted)?;
         let mut ids = self.write_changes(review, changes, now)?;
+        self.expect_replaced_text(review)?;
         if !ids.is_empty() && self.state.views.lane(review, me).is_some() {
             ids.extend(self.renew_submission(review, me, now)?);
         }

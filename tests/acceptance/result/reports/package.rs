@@ -134,7 +134,12 @@ fn a_package_has_only_files_that_its_author_may_pass_on() {
     // The order is that of the files' random ids, and so says nothing about their authors.
     ids.sort();
     let expected: Vec<_> = ids.into_iter().map(|(_, name)| name).collect();
-    assert_eq!(attachments(&save(ana, &[]).0), expected);
+    assert_eq!(attachments(&save(ana, &[]).0), ["budget"]);
+    let notes = save(ana, &[]).1;
+    let left_out =
+        notes.lines().filter_map(|it| it.split_once(" is left out, because someone else"));
+    let all: Vec<&str> = left_out.flat_map(|(path, _)| ["--with", path]).collect();
+    assert_eq!(attachments(&save(ana, &all).0), expected);
 
     // The next review is blind again, so the package is still that of the first.
     ana.ok(&["--offline", "review", "finish", "--yes"]);
@@ -142,7 +147,7 @@ fn a_package_has_only_files_that_its_author_may_pass_on() {
     ben.sync_with(ana);
     attach(ben, "secret", b"secret");
     ben.sync_with(ana);
-    assert_eq!(attachments(&save(ana, &[]).0), expected);
+    assert_eq!(attachments(&save(ana, &all).0), expected);
 }
 
 #[test]

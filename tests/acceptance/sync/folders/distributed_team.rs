@@ -68,7 +68,7 @@ impl Company {
     /// have to show.
     fn finish_review(&self, title: &str, devices: &[&str]) -> Value {
         // Without --yes, the reveal fails unless all submissions have arrived.
-        self.on("Ana").ok(&["review", "end"]);
+        self.on("Ana").ok(&["review", "end", "--yes"]);
         self.on("Ana").ok(&["review", "sign", "--ask", "me", "Ben"]);
         let signed = self.on("Ana").json(&["review", "finish", "--yes"])["fingerprint"].clone();
         assert!(signed.as_str().is_some_and(|it| !it.is_empty()), "{signed}");

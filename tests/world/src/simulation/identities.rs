@@ -212,6 +212,16 @@ impl Simulation {
         if values.any(|past| past.value.answer.as_ref().is_some_and(|it| it.note == *note)) {
             return Ok(());
         }
+        // Once collecting has ended, an author erases the notes that they have replaced, unless they count.
+        let review = &snapshot.reviews[&self.review];
+        let mut later = self.answers.iter().skip_while(|it| it.note != *note).skip(1);
+        let is_replaced = later.any(|it| it.author == *author && it.question == *question);
+        let counted = review.lanes.get(&member.id).and_then(|it| it.counted.get(question));
+        let counted = counted.and_then(|it| it.now.answer.as_ref());
+        let has_ended = review.state != muster_model::control::ReviewState::Open;
+        if has_ended && is_replaced && counted.is_none_or(|it| !it.note.is_empty()) {
+            return Ok(());
+        }
         Err(format!("{note}, written on {device}, is lost"))
     }
 }

@@ -34,7 +34,7 @@ pub(super) fn check_answers(session: &CliSession) -> Vec<HealthFinding> {
 pub(super) fn check_background(session: &CliSession) -> Option<HealthFinding> {
     const SUBJECT: &str = "background";
     let background = BackgroundSync::of_user(session.data_dir())?;
-    let has_work = session.node_state().workspaces.values().any(|it| it.sync.can_be_served());
+    let has_work = session.node_state().workspaces.values().any(|it| it.needs_sync());
     match session.background() {
         BackgroundState::On if background.is_running().unwrap_or(false) => {
             Some(good_finding(SUBJECT, "on, and running"))
@@ -42,6 +42,10 @@ pub(super) fn check_background(session: &CliSession) -> Option<HealthFinding> {
         BackgroundState::On => Some(
             good_finding(SUBJECT, "on, but not running before the next login")
                 .with_remedy("`muster config background on` starts it now"),
+        ),
+        BackgroundState::Limited => Some(
+            good_finding(SUBJECT, "on only while a review is open or your work waits")
+                .with_remedy("`muster config background on` keeps it on"),
         ),
         BackgroundState::Off | BackgroundState::Unasked if has_work => Some(
             good_finding(SUBJECT, "off, so Muster syncs only while it is open")

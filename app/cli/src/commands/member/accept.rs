@@ -53,7 +53,7 @@ pub(super) async fn run(
     let name = workspace.requester_name(request);
     session.commit(workspace, &DecideRequest::Accept(device), args.yes.into()).await?;
     out.line(format!("{name} is in"))?;
-    waiting::note_admission(&session.synced_workspace()?.workspace, device, out)?;
+    waiting::settle_admission(session, &session.synced_workspace()?.workspace, device, out).await?;
     out.json(json!({ "accepted": device, "name": name }))
 }
 
@@ -89,7 +89,7 @@ async fn answer_file(
         out.line(format!("Send them {}: only their device can open it", path.display()))?;
         file = Some(path.display().to_string());
     }
-    waiting::note_admission(workspace, device, out)?;
+    waiting::settle_admission(session, workspace, device, out).await?;
     out.json(json!({ "accepted": device, "name": name, "file": file }))
 }
 

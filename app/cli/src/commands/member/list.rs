@@ -54,8 +54,9 @@ fn list_marked_devices(
     let has_approver = own.any(|it| !workspace.marks.contains_key(&it.device));
     let mut json = Vec::new();
     for (device, mark) in &workspace.marks {
-        let text =
-            marked_devices::describe_admission(mark, &|it| labels::plain_name(workspace, it));
+        let text = marked_devices::describe_admission(workspace, mark, &|it| {
+            labels::plain_name(workspace, it)
+        });
         if *device == workspace.device && has_approver {
             out.line(format!(
                 "{text}. It is this one, and its verification words are: {}",

@@ -2,16 +2,17 @@
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{
-    setup::example,
+    setup::{example, recovery::Recovery},
     text::{i18n::tr, labels},
 };
-use muster_sync::node::state::UnopenedWorkspace;
+use muster_sync::node::{clock, state::UnopenedWorkspace};
 use serde_json::json;
 
 use crate::{
     arguments::find,
     output::{CliOutput, failure::Failure},
     session::CliSession,
+    shared::safety,
 };
 
 /// Permanently delete an organisation's data from this device
@@ -47,19 +48,24 @@ pub(super) async fn run(
     let workspace = synced.workspace.id;
     find::check_full_name("organisation", name, &synced.workspace.name, &workspace.short())?;
     example::may_delete(&synced.workspace)?;
+    // The folders aren't written at the end of this command.
+    let synced = safety::finish_backup(session, synced).await;
+    let recovery = Recovery::of(&synced, clock::now());
     if !args.yes {
-        let lost = match synced.work_only_here() {
-            0 => "Others have all of your changes".to_owned(),
-            n => {
-                format!(
-                    "{} exist only here",
-                    labels::count(n, "of your changes", "of your changes")
-                )
-            }
-        };
         let headline =
             format!("“{}” would be permanently deleted from this device", synced.workspace.name);
-        return Err(Failure::decision(headline, format!("{lost}. To continue, use --yes")));
+        let code = if recovery.offers_code(&synced) {
+            " `muster org recovery-code` shows the code."
+        } else {
+            ""
+        };
+        let copy = recovery.describe_copy(&synced);
+        let loss = labels::join_filled(&[&copy, &recovery.describe_losses(&synced)], " ");
+        return Err(Failure::decision(headline, format!("{loss}{code} To continue, use --yes")));
+    }
+    // Confirming the removal doesn't give up a backup that the user believes to work.
+    if recovery.offers_code(&synced) && !synced.sync.folders.is_empty() && out.can_ask() {
+        safety::hand_over_code(session, &synced, out).await?;
     }
     session.node().remove_workspace(workspace).await?;
     out.line(format!("“{}” was deleted from this device", synced.workspace.name))?;

@@ -8,7 +8,7 @@ use muster_core::{
 };
 use muster_report::{
     ReportFormat, ReportKind, ReportSource,
-    package::{self, EntryKey, PackageContents, PackageEntry},
+    package::{self, EntryKey, PackageContents, PackageEntry, Privacy},
 };
 use serde_json::json;
 
@@ -27,7 +27,7 @@ pub(super) struct PackageOptions {
     /// Leave this file out of a package; can be repeated
     #[arg(long, value_name = "PATH")]
     without: Vec<String>,
-    /// Include this file, although it may be a person's reply; can be repeated
+    /// Include this file, although it is someone else's or may be a reply; can be repeated
     #[arg(long, value_name = "PATH")]
     with: Vec<String>,
 }
@@ -81,11 +81,17 @@ pub(super) async fn save(
     let entries = package::list_entries(source, &options, format).map_err(CaseError::from)?;
     let choices = args.package.choices(&entries)?;
     let contents = PackageContents::new(&entries, &choices, &context.synced);
-    let is_withheld =
-        |it: &&PackageEntry| !it.is_chosen(&choices) && !choices.contains_key(it.key());
-    for path in entries.iter().filter(is_withheld).map(PackageEntry::path) {
+    for entry in entries.iter().filter(|it| !choices.contains_key(it.key())) {
+        let reason = match entry.attachment().and_then(|it| it.privacy) {
+            Some(Privacy::MayBeReply) => "it may be a person's reply",
+            Some(Privacy::OfOtherPerson) => {
+                "someone else attached it, for those who run the review"
+            }
+            None => continue,
+        };
         out.note(format!(
-            "{path} is left out, because it may be a person's reply. Use --with to include it."
+            "{} is left out, because {reason}. Use --with to include it.",
+            entry.path()
         ))?;
     }
     if args.package.dry_run {

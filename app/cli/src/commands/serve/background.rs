@@ -3,12 +3,14 @@
 //! **Invariant:** it never gives up while it is on duty. After any fault it opens the data folder
 //! again.
 
+mod lasting_fault;
 mod notifier;
 
 use std::{cell::Cell, fs, io, pin::pin, sync::Arc, time::Duration};
 
+use muster_core::collect::background::{Health, has_fault_at_opening, has_storage_fault, has_work};
 use muster_sync::{
-    node::{Pace, clock, state::NodeState},
+    node::{Pace, state::NodeState},
     store::FileLock,
 };
 use muster_system::{
@@ -17,7 +19,7 @@ use muster_system::{
 };
 use tokio::time::{sleep, timeout};
 
-use self::notifier::Notifier;
+use self::{lasting_fault::LastingFault, notifier::Notifier};
 use super::{TurnEnd, TurnStart, take_turns};
 use crate::{
     arguments::global::GlobalOptions,
@@ -47,19 +49,20 @@ pub(super) async fn run(
     // Only a new process follows a changed settings file.
     let is_outdated =
         || modified() != installed || MachineSettings::read() != *MachineSettings::current();
-    let duty = background.duty(clock::now());
+    let duty = background.duty();
     let is_signalled = Cell::new(false);
     if matches!(duty, Duty::Serve | Duty::Pause) {
         let Some(_only_process) = take_lock(&background).await? else { return Ok(()) };
         let mut pace = Pace::new(&data_dir);
-        let end_of_duty =
-            pace.wait_until(|| background.duty(clock::now()) != duty || is_outdated());
+        let end_of_duty = pace.wait_until(|| background.duty() != duty || is_outdated());
         let end = async {
             tokio::select! { () = signal => is_signalled.set(true), () = end_of_duty => {} }
         };
         if duty == Duty::Serve {
             let notifier = Notifier::new(&background, window);
-            let mut service = Service { background: &background, notifier, pause: FIRST_PAUSE };
+            let fault = LastingFault::new(&background, &data_dir, window);
+            let mut service =
+                Service { background: &background, notifier, fault, pause: FIRST_PAUSE };
             service.run(globals, end).await;
         } else {
             end.await;
@@ -68,7 +71,7 @@ pub(super) async fn run(
     if is_outdated() {
         sleep(UPDATE_TIME).await;
     }
-    match background.duty(clock::now()) {
+    match background.duty() {
         Duty::Retire => background.retire()?,
         Duty::Serve | Duty::Pause if !background.program().exists() => background.retire()?,
         // The settings file may have been damaged for a moment only, and be as it was again.
@@ -96,6 +99,7 @@ async fn take_lock(background: &BackgroundSync) -> io::Result<Option<FileLock>> 
 struct Service<'a> {
     background: &'a BackgroundSync,
     notifier: Notifier<'a>,
+    fault: LastingFault<'a>,
     /// Wait after the next fault.
     pause: Duration,
 }
@@ -114,6 +118,7 @@ impl Service<'_> {
             let Err(failure) = take_turns(globals, &mut end, &mut out, work).await else { return };
             let err = failure.advice().map_or_default(|it| it.headline);
             tracing::warn!(err, "background sync is tried again");
+            self.fault.note(Health::Faulty).await;
             tokio::select! { () = wait_and_double(&mut self.pause) => {}, () = &mut end => return }
         }
     }
@@ -123,9 +128,12 @@ impl Service<'_> {
         if start == TurnStart::AfterForeground {
             self.notifier.skip_news(session);
         }
-        let Self { background, notifier, pause } = self;
+        let Self { background, notifier, fault, pause } = self;
+        // A locked keychain asks the user at each attempt. After two days, once per login is enough.
+        let has_fault = if fault.has_lasted() { has_storage_fault } else { has_fault_at_opening };
         tokio::select! {
-            end = wait_for_end(session, background, pause) => end,
+            end = wait_for_end(session, background, has_fault, pause) => end,
+            never = fault.watch(session) => match never {},
             never = notifier.watch(session) => match never {},
         }
     }
@@ -136,12 +144,12 @@ impl Service<'_> {
 async fn wait_for_end(
     session: &CliSession,
     background: &BackgroundSync,
+    has_fault: fn(&NodeState) -> bool,
     pause: &mut Duration,
 ) -> Result<TurnEnd, Failure> {
     let mut node_state = session.node().watch_state();
-    let has_ended = |state: &Arc<NodeState>| {
-        has_fault(state) || state.workspaces.values().all(|it| !it.sync.can_be_served())
-    };
+    let consent = background.state();
+    let has_ended = |state: &Arc<NodeState>| has_fault(state) || !has_work(state, consent);
     let is_idle = loop {
         match timeout(LONGEST_PAUSE, node_state.wait_for(has_ended)).await {
             Ok(Ok(state)) => break !has_fault(&state),
@@ -151,6 +159,10 @@ async fn wait_for_end(
         }
     };
     if is_idle {
+        // The user may have given a lasting consent since.
+        if background.state() != consent {
+            return Ok(TurnEnd::Paused);
+        }
         background.retire()?;
         return Ok(TurnEnd::Stopped);
     }
@@ -162,11 +174,4 @@ async fn wait_for_end(
 async fn wait_and_double(pause: &mut Duration) {
     sleep(*pause).await;
     *pause = pause.saturating_mul(2).min(LONGEST_PAUSE);
-}
-
-/// Returns whether a workspace can't be opened or written, for a reason that may pass. A passphrase
-/// is no such reason.
-fn has_fault(node_state: &NodeState) -> bool {
-    node_state.unopened.iter().any(|it| it.needs_keychain || it.locked.is_none())
-        || node_state.workspaces.values().any(|it| it.sync.read_only.is_some())
 }

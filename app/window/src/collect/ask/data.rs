@@ -12,7 +12,9 @@ use muster_core::{
     plan::telling,
     text::{duration::Workload, i18n::tr, labels},
 };
-use muster_intake::{ask::describe_wrong_address, form::uses_form, status};
+use muster_intake::{
+    ask::answers::EmailedWork, ask::describe_wrong_address, form::uses_form, status,
+};
 use muster_model::snapshot::{Review, Workspace};
 use muster_sync::{
     format::request_book::{AskedOwner, Letter, RequestBook},
@@ -77,7 +79,7 @@ pub enum RequestMedium {
     /// Requests for the status of actions.
     Status,
     /// The user's own answers, to a facilitator.
-    Answers,
+    Work(EmailedWork),
     /// A mail with the team's new relay.
     NewRelay,
     /// A mail that asks for an update of Muster.
@@ -155,10 +157,11 @@ pub(super) fn rows_for_news(
     members.into_iter().map(to_row).collect()
 }
 
-/// Returns the facilitator who should get the user's answers in `review`.
+/// Returns the facilitator who should get the user's work, or their answers in `review`.
 pub(super) fn row_of_facilitator(synced: &SyncedWorkspace, review: &Review) -> Option<AskRow> {
-    let name =
-        labels::member_name(&synced.workspace, synced.sync.deliveries.get(&review.id)?.facilitator);
+    let work = synced.sync.waiting_work.as_ref().map(|it| &it.delivery);
+    let delivery = work.or(synced.sync.deliveries.get(&review.id))?;
+    let name = labels::member_name(&synced.workspace, delivery.facilitator);
     let address = synced.sync.email_addresses.get(&name).cloned().unwrap_or_default();
     Some(AskRow { name, address, has_muster: true, ..AskRow::default() })
 }

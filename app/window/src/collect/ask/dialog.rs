@@ -3,6 +3,7 @@
 
 use egui::Ui;
 use muster_core::text::{advice::Advice, i18n::tr};
+use muster_intake::ask::answers::EmailedWork;
 
 use super::{
     AskDialog,
@@ -88,7 +89,12 @@ impl AskDialog {
             RequestMedium::Thanks => {
                 (tr!("ask-result-offer").trim_end_matches('…'), tr!("ask-result-about"))
             }
-            RequestMedium::Answers => (tr!("delivery-email-title"), tr!("delivery-email-about")),
+            RequestMedium::Work(EmailedWork::Answers) => {
+                (tr!("delivery-email-title"), tr!("delivery-email-about"))
+            }
+            RequestMedium::Work(EmailedWork::Changes) => {
+                (tr!("delivery-work-email"), tr!("delivery-work-email-about"))
+            }
             RequestMedium::Update => (tr!("versions-email"), tr!("ask-update-about")),
             RequestMedium::NewRelay => (tr!("state-move-email"), tr!("ask-relay-about")),
             RequestMedium::Status => (tr!("status-ask"), tr!("status-about")),
@@ -238,7 +244,7 @@ impl AskDialog {
             let options = Button::link(tr!("ask-options")).icon(icon::CHEVRON_DOWN).ui(ui);
             popup::show(&options, |ui| {
                 self.draw_menu(ui, cx);
-                saves_file = self.medium == RequestMedium::Answers
+                saves_file = matches!(self.medium, RequestMedium::Work(_))
                     && picker::list_entry(ui, false, tr!("people-write-bundle")).clicked();
             });
             ui.add_space(theme::S);

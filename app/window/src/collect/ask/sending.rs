@@ -62,7 +62,7 @@ impl AskDialog {
                 (None, RequestMedium::Update) => AskPurpose::Update,
                 (None, RequestMedium::NewRelay) => AskPurpose::NewRelay,
                 (None, RequestMedium::Mails) => AskPurpose::AnswersByMail,
-                (None, RequestMedium::Sheets | RequestMedium::Status | RequestMedium::Answers) => {
+                (None, RequestMedium::Sheets | RequestMedium::Status | RequestMedium::Work(_)) => {
                     AskPurpose::Answers
                 }
             },
@@ -101,11 +101,11 @@ impl AskDialog {
                 overwrite,
                 language,
             })
-        } else if let (RequestMedium::Answers, [row]) = (self.medium, self.rows.as_slice()) {
+        } else if let (RequestMedium::Work(work), [row]) = (self.medium, self.rows.as_slice()) {
             let recipient =
                 Contact { name: row.name.clone(), address: row.address.trim().to_owned() };
             let Ask { workspace, review, target, language, .. } = case;
-            cx.run_quietly(EmailAnswers { workspace, review, recipient, target, language })
+            cx.run_quietly(EmailAnswers { work, workspace, review, recipient, target, language })
         } else {
             cx.run_quietly(case)
         };
@@ -227,7 +227,7 @@ impl AskDialog {
     /// Notes that the user has sent the mails that they opened.
     pub(super) fn mark_as_sent(&self, cx: &mut PageContext<'_, PageState>) {
         self.note(cx, self.rows.iter().filter(|it| it.is_opened), ContactEvent::Sent);
-        if self.medium == RequestMedium::Answers
+        if matches!(self.medium, RequestMedium::Work(_))
             && let Some((workspace, written)) = cx.state.workspace.zip(self.written.value())
         {
             cx.send(NoteBundleSaved { workspace, submissions: written.facts.submissions.clone() });

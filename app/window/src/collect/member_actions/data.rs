@@ -63,6 +63,11 @@ impl MemberAction {
             Self::Erase(_) => tr!("notes-erase"),
             Self::RevokeDevice(_) => tr!("people-deed-revoke"),
             Self::InviteBack(member) if workspace.is_guest(member) => tr!("people-deed-take-over"),
+            Self::InviteBack(member)
+                if workspace.members.get(&member).is_some_and(|it| it.removed.is_none()) =>
+            {
+                tr!("people-deed-new-computer")
+            }
             Self::InviteBack(_) => tr!("people-deed-back"),
         }
     }
@@ -240,15 +245,15 @@ impl MemberDialogTexts {
         let mut details = vec![tr!("people-back-words", name = name)];
         details.push(tr!("people-back-once").to_owned());
         details.push(tr!("people-back-marked", name = name));
-        let n = member.devices.len();
-        let warning =
-            (n > 0).then(|| Advice::new(tr!("people-back-warning", name = name, n = n), ""));
-        let title = tr!("people-back-title", name = name);
-        Self {
-            warning,
-            details,
-            ..Self::plain(title, &tr!("people-back-means", name = name), button)
-        }
+        let (title, means) = if member.removed.is_none() {
+            (
+                tr!("people-new-computer-title", name = name),
+                tr!("people-new-computer-means", name = name),
+            )
+        } else {
+            (tr!("people-back-title", name = name), tr!("people-back-means", name = name))
+        };
+        Self { details, ..Self::plain(title, &means, button) }
     }
 
     /// Adds the cautions of the action's changeset. Expected consequences open the dialog, and the

@@ -123,7 +123,9 @@ fn device_row(
     {
         Some(mark) => format!(
             "{presence} · {}",
-            marked_devices::describe_admission(mark, &|it| labels::plain_name(workspace, it))
+            marked_devices::describe_admission(workspace, mark, &|it| labels::plain_name(
+                workspace, it
+            ))
         ),
         None => presence,
     };

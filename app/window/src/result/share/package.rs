@@ -103,8 +103,8 @@ fn draw_origin(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, entry: &Package
     let Some(attachment) = entry.attachment() else { return };
     ui.indent(entry.path(), |ui| {
         ui.horizontal_wrapped(|ui| evidence::ui(ui, cx, attachment.by, &attachment.piece));
-        if attachment.may_be_reply {
-            text::small(ui, tr!("package-may-be-reply"));
+        if let Some(privacy) = attachment.privacy {
+            text::small(ui, privacy.describe());
         }
     });
 }

@@ -2,10 +2,7 @@
 
 use egui::Ui;
 use muster_core::{
-    setup::{
-        folder,
-        safety::{backup_folders, is_backed_up_in},
-    },
+    setup::{folder, safety::backup_folders},
     text::{day::format_ago, i18n::tr},
 };
 use muster_model::rights::Permission;
@@ -73,7 +70,7 @@ fn draw_backup(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &Synced
             }
         }
     });
-    latest.is_some_and(|it| is_backed_up_in(synced, it))
+    latest.zip(shown_safety(cx)).is_some_and(|(folder, safety)| safety.is_backed_up_in(folder))
 }
 
 /// Returns whether the user has the current code.

@@ -20,7 +20,7 @@ use crate::{
     files,
     page::{PageContext, rights::shown_safety},
     setup::PageState,
-    state::sync_status::{self, StatusEntry, Urgency},
+    state::sync_status::{self, Remedy, StatusEntry, Urgency},
 };
 
 /// Returns all statements about the workspace, the most urgent first.
@@ -82,24 +82,29 @@ fn findings(synced: &SyncedWorkspace, safety: Option<WorkspaceSafety<'_>>) -> Ve
     for device in marked_devices::devices_to_approve(workspace) {
         entries.push(StatusEntry {
             detail: device.description,
-            settled_on: Some(Screen::Collect),
+            remedy: Some(Remedy::Page(Screen::Collect)),
             ..StatusEntry::new(Urgency::Risk, tr!("people-status-check-device"))
         });
     }
     for finding in safety.iter().flat_map(WorkspaceSafety::status) {
         let urgency = match finding {
             SafetyFinding::BackupFailed(..) => Urgency::Failure,
-            SafetyFinding::CodeNotWrittenDown
-            | SafetyFinding::OnlyHere
-            | SafetyFinding::PlainKey
+            // The backup is offered as a step, in a line of its own.
+            SafetyFinding::CodeNotWrittenDown | SafetyFinding::OnlyHere | SafetyFinding::NoCopy => {
+                continue;
+            }
+            SafetyFinding::PlainKey
             | SafetyFinding::BackupNeedsCode(_)
             | SafetyFinding::InCloud(_) => Urgency::Risk,
-            SafetyFinding::BackupBehind(_) | SafetyFinding::BackupPartial(..) => Urgency::Pending,
+            SafetyFinding::BackupBehind(_)
+            | SafetyFinding::BackupOnThisComputer(_)
+            | SafetyFinding::BackupPartial(..) => Urgency::Pending,
             SafetyFinding::BackedUp(_) => Urgency::Protected,
             SafetyFinding::BackupForOwner(_) => Urgency::Hint,
         };
         let detail = finding.describe(&workspace.name);
-        entries.push(StatusEntry { detail, ..StatusEntry::new(urgency, finding.label()) });
+        let remedy = (finding == SafetyFinding::PlainKey).then_some(Remedy::Passphrase);
+        entries.push(StatusEntry { detail, remedy, ..StatusEntry::new(urgency, finding.label()) });
     }
     entries
 }

@@ -7,16 +7,15 @@ use muster_core::{setup::safety::WorkspaceSafety, text::i18n::tr};
 use muster_sync::{format::bundle::Passphrase, node::state::SafetyStep, store::KeyProtection};
 use muster_system::data_location::DataFolderKind;
 
-use crate::bridge::safety::{KeyChoice, SecureWorkspace};
+use super::Subject;
+use crate::bridge::safety::{KeyChoice, ProtectKey};
 
 /// The user's choices.
 #[derive(Default)]
 pub(super) struct SafetyForm {
-    /// Whether the user has confirmed that they have the recovery code.
-    pub(super) has_code: bool,
     /// The new backup folder.
     pub(super) folder: Option<PathBuf>,
-    /// The chosen protection; `None` if the key is protected already.
+    /// The chosen protection; `None` leaves it as it is.
     pub(super) key: Option<KeyProtection>,
     pub(super) passphrase: String,
     pub(super) repeated: String,
@@ -29,17 +28,20 @@ impl std::fmt::Debug for SafetyForm {
 }
 
 impl SafetyForm {
-    /// Preselects the protection that suits the data folder, unless one was tried or chosen before.
-    pub(super) fn new(safety: WorkspaceSafety<'_>) -> Self {
+    /// Preselects the protection that suits `subject` and the data folder.
+    pub(super) fn new(safety: WorkspaceSafety<'_>, subject: Subject) -> Self {
         let was_chosen = safety.synced.sync.safety.steps_taken.contains(&SafetyStep::KeyProtection);
-        let key = match safety.location.kind {
-            DataFolderKind::UserDefault if !was_chosen => KeyProtection::Keychain,
-            DataFolderKind::Portable if !was_chosen => KeyProtection::Passphrase,
-            DataFolderKind::UserDefault | DataFolderKind::Portable | DataFolderKind::Named => {
-                KeyProtection::Plain
+        let key = match (subject, safety.location.kind) {
+            (Subject::Passphrase, _) => Some(KeyProtection::Passphrase),
+            // A portable program has no keychain, so its user has to choose.
+            (_, DataFolderKind::Portable) if !was_chosen => Some(KeyProtection::Passphrase),
+            (Subject::Key, DataFolderKind::UserDefault) if !was_chosen => {
+                Some(KeyProtection::Keychain)
             }
+            (Subject::Key, _) => Some(KeyProtection::Plain),
+            (Subject::Backup | Subject::Code, _) => None,
         };
-        Self { key: safety.has_plain_key().then_some(key), ..Self::default() }
+        Self { key: key.filter(|_| safety.has_plain_key()), ..Self::default() }
     }
 
     /// Returns the reason why the choices can't be carried out yet.
@@ -53,13 +55,13 @@ impl SafetyForm {
         }
     }
 
-    pub(super) fn to_request(&self, workspace: WorkspaceId) -> SecureWorkspace {
-        let key = self.key.map(|it| match it {
+    pub(super) fn to_request(&self, workspace: WorkspaceId) -> Option<ProtectKey> {
+        let key = match self.key? {
             KeyProtection::Keychain => KeyChoice::Keychain,
             KeyProtection::Passphrase => KeyChoice::Passphrase(Passphrase::new(&self.passphrase)),
             KeyProtection::Plain => KeyChoice::Plain,
-        });
-        SecureWorkspace { workspace, has_code: self.has_code, key }
+        };
+        Some(ProtectKey { workspace, key })
     }
 }
 

@@ -100,6 +100,7 @@ fn workspace(option: Option<&str>) -> Workspace {
         own_sealed_answers: BTreeSet::new(),
         marks: BTreeMap::new(),
         names_over_time: BTreeMap::new(),
+        news: muster_model::snapshot::news::DeviceNews::default(),
         compatibility: muster_model::snapshot::compatibility::Compatibility::default(),
         sign_offs: BTreeMap::new(),
         events: Vec::new().into(),

@@ -1,8 +1,8 @@
-//! Tells the free text that a respondent has replaced from the free text that a review needs.
+//! Tells the free text that its author has replaced from the free text that a review needs.
 //!
-//! Two decisions rest on this: which texts their author's device erases after a later Send, and
-//! which erasures a backup follows without asking. Both concern only texts that one device wrote
-//! for its user's answers, as a respondent.
+//! Two decisions rest on this: which texts their author's device erases, and which erasures a
+//! backup follows without asking. Both concern only texts that one device wrote for its user's
+//! answers, and the second only a respondent's.
 //!
 //! **Invariant:** a text that is part of a pinned answer, or of one that any finish lists, is never
 //! reported as replaced. Earlier finishes matter, because a correction can be discarded.
@@ -54,7 +54,8 @@ impl WorkspaceViews {
         let replaced = shown.replaced_texts(own.lane);
         let mut candidates = own.texts.clone();
         candidates.retain(|(envelope, text)| {
-            replaced.contains(&&text.content) && self.is_by_respondent(own.device, *envelope)
+            replaced.contains(&&text.content)
+                && (is_finished || self.is_by_respondent(own.device, *envelope))
         });
         if candidates.is_empty() {
             return ReplacedTexts { due: Vec::new(), is_final: is_finished };

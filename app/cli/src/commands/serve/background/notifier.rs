@@ -4,19 +4,20 @@ use std::{
     collections::BTreeSet,
     fs::{self, File},
     io::{self, Write as _},
-    path::PathBuf,
+    path::{Path, PathBuf},
     time::Duration,
 };
 
+use muster_base::ids::{ReviewId, WorkspaceId};
 use muster_core::{
-    next_step::{
-        Situation,
-        notification::{self, Notification},
-    },
+    next_step::{Situation, notification::Notification},
     text::i18n::with_locale,
 };
 use muster_sync::node::{clock, state::NodeState};
-use muster_system::background::{BackgroundState, BackgroundSync, turns::is_foreground_active};
+use muster_system::{
+    background::{BackgroundState, BackgroundSync, turns::is_foreground_active},
+    notification::NotificationText,
+};
 use tokio::time::{sleep, timeout};
 
 use crate::{session::CliSession, window::Window};
@@ -26,9 +27,9 @@ use crate::{session::CliSession, window::Window};
 const SHOWN_FILE: &str = "notified";
 /// Time for which a notification has to apply. After a login or a suspension, sync may settle the
 /// matter by itself.
-const GRACE: Duration = Duration::from_secs(20);
+pub(super) const GRACE: Duration = Duration::from_secs(20);
 /// Time after which the passing of time alone leads to another look.
-const LOOK_INTERVAL: Duration = Duration::from_mins(5);
+pub(super) const LOOK_INTERVAL: Duration = Duration::from_mins(5);
 /// Shortest time between two looks, while changes keep arriving.
 const SETTLING_TIME: Duration = Duration::from_secs(2);
 
@@ -54,16 +55,12 @@ impl<'a> Notifier<'a> {
         }
     }
 
-    /// Shows notifications as they come to apply, and keeps the end of the duty in line with the
-    /// due dates.
+    /// Shows notifications as they come to apply.
     pub(super) async fn watch(&mut self, session: &CliSession) -> ! {
         let mut changes = session.node().watch_state();
         loop {
             changes.mark_unchanged();
             let node_state = session.node_state();
-            if let Err(err) = notification::extend_duty(self.background, &node_state) {
-                tracing::warn!(%err, "the due dates can't be stored");
-            }
             let due = self.find_unshown(session, &node_state);
             if due.is_empty() {
                 drop(timeout(LOOK_INTERVAL, changes.changed()).await);
@@ -100,19 +97,8 @@ impl<'a> Notifier<'a> {
     async fn show_all(&mut self, session: &CliSession, all: &[Notification]) -> io::Result<()> {
         for due in all {
             let text = with_locale(self.window.locale(session.data_dir()), || due.text());
-            let background = self.background.clone();
-            let data_dir = session.data_dir().to_owned();
-            let Notification { workspace, review, .. } = *due;
-            let on_click = move || {
-                // A second window would be read-only.
-                if !is_foreground_active(&data_dir)
-                    && let Err(err) = background.open_window(workspace, review)
-                {
-                    tracing::warn!(%err, "a click on a notification opened no window");
-                }
-            };
-            let show = move || muster_system::notification::show(text, on_click);
-            tokio::task::spawn_blocking(show).await??;
+            let place = Some((due.workspace, due.review));
+            show(text, self.background, session.data_dir(), place).await?;
             self.mark_shown(session, due);
         }
         Ok(())
@@ -126,6 +112,27 @@ impl<'a> Notifier<'a> {
         }
         self.shown.insert(key);
     }
+}
+
+/// Shows a notification. A click on it opens the window, at `place` if there is one.
+pub(super) async fn show(
+    text: NotificationText,
+    background: &BackgroundSync,
+    data_dir: &Path,
+    place: Option<(WorkspaceId, Option<ReviewId>)>,
+) -> io::Result<()> {
+    let background = background.clone();
+    let data_dir = data_dir.to_owned();
+    let (workspace, review) = place.unzip();
+    let on_click = move || {
+        // A second window would be read-only.
+        if !is_foreground_active(&data_dir)
+            && let Err(err) = background.open_window(workspace, review.flatten())
+        {
+            tracing::warn!(%err, "a click on a notification opened no window");
+        }
+    };
+    tokio::task::spawn_blocking(move || muster_system::notification::show(text, on_click)).await?
 }
 
 fn shown_file(session: &CliSession, notification: &Notification) -> PathBuf {
