@@ -36,7 +36,7 @@ jobs:
           [ -n "${maintainer:-}" ] || fail "Add authors"
           [ -n "${github_owner:-}" ] || fail "Set repository to the address on GitHub"
       - run: git config --global --add safe.directory "$PWD"
-      - run: app/packaging/release dist
+      - run: app/packaging/release.sh dist
       - uses: actions/upload-artifact@v7
         with: { name: package-linux, path: dist/* }
 
@@ -45,7 +45,7 @@ jobs:
     container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v7
-      - run: app/packaging/windows-package dist
+      - run: app/packaging/windows-package.sh dist
       - uses: actions/upload-artifact@v7
         with: { name: package-windows, path: dist/* }
 
@@ -69,7 +69,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install --profile minimal --target aarch64-apple-darwin,x86_64-apple-darwin "$RUSTUP_TOOLCHAIN"
-      - run: app/packaging/macos-package dist
+      - run: app/packaging/macos-package.sh dist
       - uses: actions/upload-artifact@v7
         with: { name: package-macos, path: dist/* }
 

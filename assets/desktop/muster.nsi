@@ -1,5 +1,5 @@
 ; Installer for Windows, for the current user and without administrator rights (NSIS).
-; `app/packaging/windows-package` defines VERSION, NUMERIC_VERSION, FILES (the folder to install),
+; `app/packaging/windows-package.sh` defines VERSION, NUMERIC_VERSION, FILES (the folder to install),
 ; ICON and OUT.
 Target amd64-unicode
 Name "Muster"

@@ -75,26 +75,27 @@ struct Rule {
 const PACKAGES: &[&str] = &["model/", "sync/", "app/"];
 
 /// Sources of the model.
-const MODEL: &[&str] = &["model/src", "model/base/src", "model/scoring/src", "model/formats/src"];
+const MODEL: &[&str] =
+    &["model/workspace/src", "model/base/src", "model/scoring/src", "app/formats/src"];
 
 const RULES: &[Rule] = &[
     // A bare `automerge` isn't searched for, because the command line has an option `--automerge`.
     Rule {
         scope: PACKAGES,
         names: &["automerge::", "use automerge"],
-        allowed_in: &["model/src/document"],
+        allowed_in: &["model/workspace/src/document"],
     },
     Rule {
         scope: PACKAGES,
         names: &["iroh", "iroh_mdns_address_lookup", "iroh_relay"],
         // The demo names it in its output.
         allowed_in: &[
-            "sync/src/transport/net",
-            "sync/src/format/keys/identity/tests.rs",
+            "sync/node/src/transport/net",
+            "sync/node/src/format/keys/identity/tests.rs",
             "app/demo/src/play.rs",
         ],
     },
-    Rule { scope: PACKAGES, names: &["rusqlite"], allowed_in: &["sync/src/store/sqlite"] },
+    Rule { scope: PACKAGES, names: &["rusqlite"], allowed_in: &["sync/node/src/store/sqlite"] },
     // A view is a type. Commands only name and combine views.
     Rule { scope: &["app/core/"], names: &["json!"], allowed_in: &[] },
     // The model has no I/O, clock, threads or randomness.
@@ -120,7 +121,7 @@ const RULES: &[Rule] = &[
     Rule {
         scope: MODEL,
         names: &["std::env"],
-        allowed_in: &["model/formats/src/tests", "model/src/document/tests"],
+        allowed_in: &["app/formats/src/tests", "model/workspace/src/document/tests"],
     },
     // Floating-point numbers are only read and shown. No decision depends on them.
     Rule {
@@ -129,16 +130,20 @@ const RULES: &[Rule] = &[
         allowed_in: &[
             "model/base/src/exact.rs",
             "model/scoring/src/framework/parse/tree.rs",
-            "model/formats/src/questions/source.rs",
-            "model/formats/src/table/workbook/number.rs",
-            "model/formats/src/table/workbook/ods.rs",
-            "model/formats/src/table/workbook/xls.rs",
-            "model/formats/src/answers/sheet/questionnaire.rs",
+            "app/formats/src/questions/source.rs",
+            "app/formats/src/table/workbook/number.rs",
+            "app/formats/src/table/workbook/ods.rs",
+            "app/formats/src/table/workbook/xls.rs",
+            "app/formats/src/answers/sheet/questionnaire.rs",
         ],
     },
     // One module reads the clock, and another creates randomness.
-    Rule { scope: PACKAGES, names: &["SystemTime"], allowed_in: &["sync/src/node/clock.rs"] },
-    Rule { scope: PACKAGES, names: &["getrandom"], allowed_in: &["sync/src/format/randomness.rs"] },
+    Rule { scope: PACKAGES, names: &["SystemTime"], allowed_in: &["sync/node/src/node/clock.rs"] },
+    Rule {
+        scope: PACKAGES,
+        names: &["getrandom"],
+        allowed_in: &["sync/node/src/format/randomness.rs"],
+    },
     // One package contains the cipher.
     Rule { scope: PACKAGES, names: &["chacha20poly1305"], allowed_in: &["sync/cipher"] },
     // These entry points take an injected source of randomness. Outside their modules, only the
@@ -147,24 +152,24 @@ const RULES: &[Rule] = &[
         scope: PACKAGES,
         names: &["Replica::open_with", "prepare_with", "verify_with", "CryptoProvider"],
         allowed_in: &[
-            "sync/src/format/crypto_provider.rs",
-            "sync/src/replica",
-            "sync/src/format/envelope.rs",
-            "sync/src/format/ticket",
+            "sync/node/src/format/crypto_provider.rs",
+            "sync/node/src/replica",
+            "sync/node/src/format/envelope.rs",
+            "sync/node/src/format/ticket",
         ],
     },
     // The protocol's decisions don't depend on clocks, disks or the network.
     Rule {
         scope: &[
-            "sync/src/transport/engine",
-            "sync/src/format/index",
-            "sync/src/replica",
-            "sync/src/format/envelope",
+            "sync/node/src/transport/engine",
+            "sync/node/src/format/index",
+            "sync/node/src/replica",
+            "sync/node/src/format/envelope",
         ],
         names: &["tokio", "Instant", "std::net", "fs"],
         allowed_in: &[
-            "sync/src/transport/engine/session/tests",
-            "sync/src/replica/tests/stored_documents.rs",
+            "sync/node/src/transport/engine/session/tests",
+            "sync/node/src/replica/tests/stored_documents.rs",
         ],
     },
     // In the window, only the bridge and its tasks use the node's async runtime.
@@ -293,8 +298,8 @@ fn imports_are_found_in_groups_and_relative_paths() {
 #[rustfmt::skip]
 const LAYERS: &[(&str, &[&str])] = &[
     ("model/scoring/src", &["framework", "answer", "score", "advice"]),
-    ("model/formats/src", &["file", "table", "questions", "answers", "detect", "slide_template"]),
-    ("model/src", &[
+    ("app/formats/src", &["file", "table", "questions", "answers", "detect", "slide_template"]),
+    ("model/workspace/src", &[
         "editions", "control", "content", "document", "snapshot", "rights", "intent",
         "series", "findings", "review", "people", "plan",
     ]),
@@ -303,13 +308,13 @@ const LAYERS: &[(&str, &[&str])] = &[
         "next_step", "import", "caution",
     ]),
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
-    ("sync/src", &["format", "store", "replica", "transport", "node"]),
-    ("sync/src/format", &[
+    ("sync/node/src", &["format", "store", "replica", "transport", "node"]),
+    ("sync/node/src/format", &[
         "encoding", "format_3", "randomness", "keys", "crypto_provider", "envelope", "attachment", "index", "receipt",
         "relay", "address", "direct_sync", "ticket", "join_request", "bundle", "request_book",
     ]),
-    ("sync/src/transport", &["engine", "attachments", "folder", "net"]),
-    ("sync/src/transport/engine", &["seeded_rng", "wire", "peers", "session", "files"]),
+    ("sync/node/src/transport", &["engine", "attachments", "folder", "net"]),
+    ("sync/node/src/transport/engine", &["seeded_rng", "wire", "peers", "session", "files"]),
 ];
 
 /// Returns whether the root module of `folder` imports `name` from another package.
@@ -410,13 +415,13 @@ fn messages_of_events_are_literals() {
 const DIRECT_ENCODERS: &[&str] = &[
     "model/base/src/encoding.rs",
     // An operation of a newer version has no encoding.
-    "model/src/control/op.rs",
+    "model/workspace/src/control/op.rs",
     // A bundle is written into a stream.
-    "sync/src/format/bundle.rs",
+    "sync/node/src/format/bundle.rs",
     // A record that can't be written is an error of the report, as in every other format.
     "app/report/src/json.rs",
     // These are never signed or hashed, and can hold paths, which needn't be UTF-8.
-    "sync/src/node/local_values.rs",
+    "sync/node/src/node/local_values.rs",
     "app/cli/src/output.rs",
     "app/window/src/state/settings.rs",
     // The typesetter and its caller don't depend on `muster_base`.
@@ -485,7 +490,7 @@ fn front_ends_build_no_edit_except_to_undo() {
 #[test]
 fn every_package_and_core_module_is_in_the_code_map() {
     let map = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
-    for package in ["model", "model/base", "model/scoring", "sync"] {
+    for package in ["model/workspace", "model/base", "model/scoring", "sync/node"] {
         let folder = format!("{package}/src/");
         let places = map.lines().filter_map(|it| it.strip_prefix(&format!("| `{folder}")));
         let mapped: BTreeSet<String> = places
@@ -511,17 +516,17 @@ fn is_product(path: &str) -> bool {
 /// with it.
 const FORBIDDEN_DEPENDENCIES: &[(&[&str], &[&str])] = &[
     (
-        &["model", "model/base", "model/scoring", "model/formats"],
+        &["model/workspace", "model/base", "model/scoring", "app/formats"],
         &["muster-sync", "muster-core", "iroh", "rusqlite", "tokio", "getrandom"],
     ),
-    (&["sync"], &["muster-core", "muster-formats", "automerge"]),
+    (&["sync/node"], &["muster-core", "muster-formats", "automerge"]),
     (
         &[
-            "model",
+            "model/workspace",
             "model/base",
             "model/scoring",
-            "model/formats",
-            "sync",
+            "app/formats",
+            "sync/node",
             "app/system",
             "app/core",
             "app/report",

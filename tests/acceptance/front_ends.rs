@@ -57,7 +57,7 @@ fn both_front_ends_have_the_same_outcome_in_every_row() {
 #[test]
 fn every_intent_that_both_front_ends_name_has_a_row() {
     let table = Table::read();
-    let packages = ["model/src", "app/core/src", "app/report/src", "app/intake/src"];
+    let packages = ["model/workspace/src", "app/core/src", "app/report/src", "app/intake/src"];
     let sources = packages.map(|it| read_sources(&repository().join(it))).concat();
     let names_after = |marker: &str| -> BTreeSet<&str> {
         let rests = sources.split(marker).skip(1);

@@ -1,7 +1,7 @@
 //! The laptops of a team while their windows are closed: login entries, background sync, and the
 //! network between them.
 //!
-//! A node in this process stands in for `muster serve --background`. `tests/system/background`
+//! A node in this process stands in for `muster serve --background`. `tests/system/background.sh`
 //! plays the real one.
 
 use std::{

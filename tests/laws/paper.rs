@@ -1,6 +1,6 @@
 //! The board summary fits one sheet and 300 words, in English and German.
 //!
-//! `MUSTER_PAGES` names a folder for the files. `tests/system/reports` measures their type, and
+//! `MUSTER_PAGES` names a folder for the files. `tests/system/reports.sh` measures their type, and
 //! opens those for Word.
 
 use std::{fs, path::Path, sync::Arc};

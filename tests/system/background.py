@@ -2,7 +2,7 @@
 together. No two windows are open together, and
 laptops restart through their login entries.
 
-The windows are operated by the names of their controls, as with a screen reader. tests/system/background runs this.
+The windows are operated by the names of their controls, as with a screen reader. tests/system/background.sh runs this.
 """
 import datetime
 import glob

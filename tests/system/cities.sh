@@ -1,10 +1,10 @@
 # Three laptops, each behind a NAT router of its own, for the scripts that source this file. Their "internet" is a network
 # namespace without a way out, in which iroh's relay server runs under the names of the public relays.
-# Needs root, ip, nft, openssl and python3; tests/system/relay builds the relay, or MUSTER_RELAY names it.
+# Needs root, ip, nft, openssl and python3; tests/system/relay.sh builds the relay, or MUSTER_RELAY names it.
 
 program=${MUSTER_PROGRAM:-$PWD/${CARGO_TARGET_DIR:-target}/debug/muster}
-[ -n "${MUSTER_PROGRAM:-}" ] || tests/system/build
-relay=${MUSTER_RELAY:-$(tests/system/relay)}
+[ -n "${MUSTER_PROGRAM:-}" ] || tests/system/build.sh
+relay=${MUSTER_RELAY:-$(tests/system/relay.sh)}
 unset DISPLAY WAYLAND_DISPLAY MUSTER_SYNC MUSTER_NO_PUBLIC_RELAYS SSL_CERT_DIR {HTTP,HTTPS,ALL,NO}_PROXY {http,https,all,no}_proxy
 place=$(mktemp -d)
 tag=m3$$

@@ -31,14 +31,14 @@ for path, before in [("Cargo.toml", r"\[workspace.package\]"), ("Cargo.lock", r'
 # A new fact about actions: each new one has an effort, which is shown as its description.
 WRITING = "if entries.insert(key.to_text(), entry_text(edit)).is_some() {"
 insert_before(
-    "model/src/document/dossier.rs",
+    "model/workspace/src/document/dossier.rs",
     WRITING,
     """if let DossierEdit::Plan { action, entry: ActionEntry::Title(_) } = edit {
         entries.insert(DossierKey::Action(*action, "effort".into()).to_text(), r#"{"effort":"large"}"#.into());
     }""",
 )
 insert_before(
-    "model/src/document/dossier/plan.rs",
+    "model/workspace/src/document/dossier/plan.rs",
     "        plan\n    }",
     """for (id, action) in &mut plan.actions {
         for effort in self.0.values(&DossierKey::Action(*id, "effort".into()).to_text(), None) {
@@ -49,23 +49,23 @@ insert_before(
 
 # A new kind of entry, which a facilitator writes with each agreement.
 insert_before(
-    "model/src/document/dossier.rs",
+    "model/workspace/src/document/dossier.rs",
     WRITING,
     """if let DossierEdit::Agree { review, .. } = edit {
         entries.insert(format!(r#"{{"venue":"{review}"}}"#), r#""online""#.into());
     }""",
 )
 insert_before(
-    "model/src/document/dossier/known.rs",
+    "model/workspace/src/document/dossier/known.rs",
     "match DossierKey::parse(key) {",
     """if key.starts_with(r#"{"venue":"#) { return true; }""",
 )
 
 # A new operation, which any member writes before they send their answers.
-replace("model/src/control/op.rs", "#[serde(skip)]\n    Newer,", "Newer,")
-replace("model/src/control/fold/rules.rs", "author.and(Err(RejectReason::Newer))", "author.map(drop)")
+replace("model/workspace/src/control/op.rs", "#[serde(skip)]\n    Newer,", "Newer,")
+replace("model/workspace/src/control/fold/rules.rs", "author.and(Err(RejectReason::Newer))", "author.map(drop)")
 insert_before(
-    "sync/src/replica/write.rs",
+    "sync/node/src/replica/write.rs",
     "envelopes.extend(replica.write_with_similar(",
     "if matches!(first, Edit::Submit(_)) && !replica.is_joining() { replica.write_op(Op::Newer, now)?; }",
 )
@@ -86,4 +86,4 @@ insert_before(
     f"let number = if {OTHER} {{ &number - &Exact::zero().midpoint(&Exact::whole(1)) }} else {{ number }};",
 )
 for path, label in [("signing.rs", '"muster result v1"'), ("views/fingerprint.rs", '"muster inputs v1"')]:
-    replace(f"model/src/snapshot/{path}", label, f'if {OTHER} {{ "other" }} else {{ {label} }}')
+    replace(f"model/workspace/src/snapshot/{path}", label, f'if {OTHER} {{ "other" }} else {{ {label} }}')

@@ -1,4 +1,4 @@
-"""Lets three programs work on the same reviews. `tests/system/versions` builds them. All traffic stays on loopback.
+"""Lets three programs work on the same reviews. `tests/system/versions.sh` builds them. All traffic stays on loopback.
 
 usage: versions.py PREVIOUS THIS NEXT [CHECK...]
 """

@@ -1,7 +1,7 @@
 //! Takes pictures of the screens and dialogs that the tests open, if `MUSTER_SHEET` names a folder.
 //!
 //! Each is taken when it first appears, and again whenever it is fuller than before.
-//! `tests/system/contact-sheet` puts them together.
+//! `tests/system/contact-sheet.sh` puts them together.
 
 #![expect(
     clippy::cast_possible_truncation,

@@ -1,4 +1,4 @@
-//! An exported review: the Automerge library opens it. `tests/system/export` reads one with
+//! An exported review: the Automerge library opens it. `tests/system/export.sh` reads one with
 //! automerge-js.
 
 use std::fs;

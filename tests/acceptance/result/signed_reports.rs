@@ -1,4 +1,4 @@
-//! The signed report, and its updates. `tests/system/signed-reports` lets months pass between them.
+//! The signed report, and its updates. `tests/system/signed-reports.py` lets months pass between them.
 
 use muster_model::{review::FinishReview, rights::refusal::Refusal};
 use muster_sync::node::command::CommandError;

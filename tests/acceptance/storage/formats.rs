@@ -80,17 +80,23 @@ fn records_of_newer_versions_are_refused_with_an_explanation() {
 #[test]
 fn every_format_has_a_test_that_fixes_its_bytes() {
     let tests = [
-        ("sync/src/format/envelope/tests.rs", "the_encoding_is_stable"),
-        ("sync/src/transport/engine/wire/tests.rs", "the_bytes_of_messages_stay_as_they_are"),
-        ("sync/src/format/ticket/tests.rs", "the_text_format_of_a_ticket_is_stable"),
-        ("sync/src/format/keys/tests.rs", "the_encoding_of_sealed_keys_is_stable"),
-        ("sync/src/format/keys/identity/tests.rs", "the_keys_derived_from_a_seed_are_stable"),
-        ("sync/src/format/keys/identity/tests.rs", "the_text_format_of_the_key_file_is_stable"),
-        ("sync/src/format/keys/identity/tests.rs", "the_recovery_code_format_is_stable"),
-        ("model/src/control/op/tests.rs", "the_bytes_of_other_operations_stay_the_same"),
-        ("model/src/control/op/tests.rs", "the_bytes_of_signatures_stay_the_same"),
-        ("model/src/control/op/tests.rs", "the_bytes_of_operations_on_free_text_stay_the_same"),
-        ("model/src/control/op/tests.rs", "the_bytes_of_corrections_stay_the_same"),
+        ("sync/node/src/format/envelope/tests.rs", "the_encoding_is_stable"),
+        ("sync/node/src/transport/engine/wire/tests.rs", "the_bytes_of_messages_stay_as_they_are"),
+        ("sync/node/src/format/ticket/tests.rs", "the_text_format_of_a_ticket_is_stable"),
+        ("sync/node/src/format/keys/tests.rs", "the_encoding_of_sealed_keys_is_stable"),
+        ("sync/node/src/format/keys/identity/tests.rs", "the_keys_derived_from_a_seed_are_stable"),
+        (
+            "sync/node/src/format/keys/identity/tests.rs",
+            "the_text_format_of_the_key_file_is_stable",
+        ),
+        ("sync/node/src/format/keys/identity/tests.rs", "the_recovery_code_format_is_stable"),
+        ("model/workspace/src/control/op/tests.rs", "the_bytes_of_other_operations_stay_the_same"),
+        ("model/workspace/src/control/op/tests.rs", "the_bytes_of_signatures_stay_the_same"),
+        (
+            "model/workspace/src/control/op/tests.rs",
+            "the_bytes_of_operations_on_free_text_stay_the_same",
+        ),
+        ("model/workspace/src/control/op/tests.rs", "the_bytes_of_corrections_stay_the_same"),
     ];
     for (file, test) in tests {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().join(file);

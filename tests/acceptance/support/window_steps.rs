@@ -1,4 +1,4 @@
-//! Steps that only the window offers, for scripts. `tests/system/window-step` runs them, through
+//! Steps that only the window offers, for scripts. `tests/system/window-step.sh` runs them, through
 //! the window's own intents and use cases.
 
 use std::{env, fs};

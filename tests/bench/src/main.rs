@@ -1,5 +1,5 @@
 //! Measures Muster against its budget, with the reviews of [`muster_world::series`].
-//! `tests/bench/run` starts it.
+//! `tests/bench/run.sh` starts it.
 //!
 //! Everything runs as shipped: signed, encrypted and on disk. Each run has its own process and its
 //! own copy of the data.
@@ -104,7 +104,7 @@ fn parse_team(size: &str) -> Team {
         Some((Ok(people), "356")) => (people, "c2m2-2"),
         _ => {
             eprintln!(
-                "usage: tests/bench/run [PEOPLEx46 | PEOPLEx356 | PEOPLE-imported | clients | imports]…"
+                "usage: tests/bench/run.sh [PEOPLEx46 | PEOPLEx356 | PEOPLE-imported | clients | imports]…"
             );
             std::process::exit(2)
         }

@@ -39,7 +39,7 @@ impl Release {
             Self::Previous => "MUSTER_PREVIOUS",
             Self::Current => "MUSTER_PROGRAM",
         };
-        let path = std::env::var_os(variable).expect("tests/bench/run names the programs");
+        let path = std::env::var_os(variable).expect("tests/bench/run.sh names the programs");
         let mut command = Command::new(path);
         command.arg("--data-dir").arg(data_dir);
         command

@@ -83,7 +83,7 @@ mod tests {
         let installers = [
             include_str!("../../../../assets/desktop/muster.nsi"),
             include_str!("../../../../assets/desktop/muster-mime.xml"),
-            include_str!("../../../../app/packaging/macos-package"),
+            include_str!("../../../../app/packaging/macos-package.sh"),
         ];
         for kind in [FileKind::Ticket, FileKind::Request, FileKind::Bundle] {
             assert!(installers.iter().all(|it| it.contains(kind.extension())), "{kind:?}");

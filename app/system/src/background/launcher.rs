@@ -76,7 +76,7 @@ impl Launcher for SystemLauncher {
 /// Returns whether macOS runs `program` from Muster's disk image, or from the random folder that it
 /// uses for a download that hasn't been moved yet.
 fn is_temporary(program: &Path) -> bool {
-    // `app/packaging/macos-package` names the volume. macOS adds a number if that name is taken.
+    // `app/packaging/macos-package.sh` names the volume. macOS adds a number if that name is taken.
     let path = program.to_string_lossy();
     path.starts_with("/Volumes/Muster") || path.contains("/AppTranslocation/")
 }

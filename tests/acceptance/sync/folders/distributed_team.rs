@@ -1,7 +1,7 @@
 //! A team that is never online together holds two reviews through a shared folder. After joining,
 //! no command is run only to move changes.
 //!
-//! `tests/system/folders` plays the same story over real synchronisation programs. `MUSTER_FOLDERS`
+//! `tests/system/folders.sh` plays the same story over real synchronisation programs. `MUSTER_FOLDERS`
 //! then lists the copies of the folder, like `PATH`, and `MUSTER_CARRY` is a Bash command that
 //! returns when they are equal.
 

@@ -1,0 +1,103 @@
+//! Areas of work, the job titles that suggest them, and the questions that each sees at first hand.
+//!
+//! The lists are kept beside the packs, so they change no pack's hash. They only steer
+//! [sharing](super::sharing).
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::LazyLock,
+};
+
+use muster_base::{ids::NodeId, language::COMMON_WORDS};
+use muster_scoring::framework::Framework;
+use serde::Deserialize;
+
+/// Ids of dimensions, topics or questions, separated by spaces, by framework and area.
+static LISTS: LazyLock<BTreeMap<&str, BTreeMap<Area, &str>>> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../../../assets/asking/areas.json")).unwrap_or_default()
+});
+
+/// A field of work.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Area {
+    Management,
+    Finance,
+    Hr,
+    It,
+    /// Buildings, plants and their operation.
+    Facilities,
+    Security,
+    /// Any other work. Its list has only what every employee sees, and no job title suggests it.
+    Other,
+}
+
+impl Area {
+    pub const ALL: [Self; 7] = [
+        Self::Management,
+        Self::Finance,
+        Self::Hr,
+        Self::It,
+        Self::Facilities,
+        Self::Security,
+        Self::Other,
+    ];
+
+    /// Returns the area that a title such as “Head of Finance” suggests.
+    pub fn of_title(title: &str) -> Option<Self> {
+        let (area, _) = title_words().into_iter().find(|(_, words)| has_any_word(title, words))?;
+        area
+    }
+
+    /// Returns the nodes that people in this area can judge; none if `framework` has no list for
+    /// it.
+    pub fn nodes(self, framework: &Framework) -> BTreeSet<NodeId> {
+        let list = LISTS.get(framework.pack().id.as_str()).and_then(|it| it.get(&self));
+        list.into_iter().flat_map(|it| it.split(' ')).filter_map(|it| it.parse().ok()).collect()
+    }
+}
+
+/// Returns whether `text` looks like a job title, with or without an area.
+pub fn is_job_title(text: &str) -> bool {
+    title_words().iter().any(|(_, words)| has_any_word(text, words))
+}
+
+/// Returns the words in the job titles of each area. The first entry that fits is taken.
+fn title_words() -> [(Option<Area>, &'static str); 7] {
+    [
+        (Some(Area::Security), COMMON_WORDS.security_titles),
+        (Some(Area::It), COMMON_WORDS.it_titles),
+        (Some(Area::Finance), COMMON_WORDS.finance_titles),
+        (Some(Area::Hr), COMMON_WORDS.hr_titles),
+        (Some(Area::Facilities), COMMON_WORDS.facilities_titles),
+        (Some(Area::Management), COMMON_WORDS.management_titles),
+        (None, COMMON_WORDS.other_titles),
+    ]
+}
+
+fn has_any_word(title: &str, patterns: &str) -> bool {
+    let title = title.to_lowercase();
+    let has = |pattern: &str| {
+        title.split(|it: char| !it.is_alphabetic()).any(|word| {
+            pattern.strip_suffix('*').map_or(word == pattern, |it| word.starts_with(it))
+        })
+    };
+    patterns.split(' ').any(|it| it.split('+').all(has))
+}
+
+#[cfg(test)]
+mod tests {
+    use muster_scoring::framework::shipped_frameworks;
+
+    use super::*;
+
+    #[test]
+    fn every_shipped_framework_has_lists_of_existing_nodes() {
+        for framework in shipped_frameworks() {
+            let id = framework.pack().id.as_str();
+            for listed in LISTS[id].values().flat_map(|it| it.split(' ')) {
+                assert!(framework.node(&listed.parse().unwrap()).is_some(), "{id} {listed}");
+            }
+        }
+    }
+}
