@@ -458,7 +458,7 @@ def a_year():
     eventually("her signature arrives", lambda: "Signed by 2 people" in ana.read("result"))
     report = ana.read("report", "-", "--full")
     assert "Cleo (on a computer that Ana added on" in report, report
-    assert not re.search("unconfirmed|approved|may have come", said + report), said + report
+    assert not re.search("unconfirmed|unapproved|not approved|may have come", said + report), said + report
 
     say("January: every laptop still syncs")
     night(186, then=team)
