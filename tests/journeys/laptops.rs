@@ -16,6 +16,7 @@ use std::{
 };
 
 use muster_base::ids::DeviceId;
+use muster_core::use_case::commands::Dial;
 use muster_sync::{
     format::address::NetworkMode,
     node::{
@@ -24,7 +25,7 @@ use muster_sync::{
     },
 };
 use muster_system::background::{BackgroundSync, Duty, Launcher};
-use muster_window::bridge::{AnyCall, Call, NodeBridge as _, NodeThread, requests::Dial};
+use muster_window::bridge::{AnyCall, Call, NodeBridge as _, NodeThread, requests::Run};
 use muster_window_tests::{MAX_POLLS, POLL_INTERVAL};
 
 use crate::journeys::offline_options;
@@ -168,7 +169,7 @@ fn look_up(from: &SyncedWorkspace, to: &SyncedWorkspace) -> Option<Box<dyn AnyCa
     let is_host = from.sync.joining.is_some() && to.workspace.is_facilitating();
     let is_peer = to.sync.joining.is_none() && from.sync.peers.contains_key(&to.workspace.device);
     let dial = Dial { workspace: from.workspace.id, address: to.sync.address.clone()? };
-    (is_host || is_peer).then(|| Call::start(dial).0)
+    (is_host || is_peer).then(|| Call::start(Run(Arc::new(dial))).0)
 }
 
 fn wait_until(expected: &str, mut condition: impl FnMut() -> bool) {

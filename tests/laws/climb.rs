@@ -201,7 +201,7 @@ impl Team {
         let review = self.review;
         self.write(vec![Edit::Reveal(review)]);
         let fingerprint = self.snapshot().reviews[&review].fingerprint.clone();
-        self.write(vec![Edit::Finish { review, fingerprint, note: String::new() }]);
+        self.write(vec![Edit::Finish { review, fingerprint, note: String::new(), author: None }]);
     }
 
     /// Does most suggested fixes, lets other subjects collapse, and answers the next review.

@@ -403,7 +403,7 @@ impl Series {
 
     fn finish_review(&mut self, review: ReviewId) {
         let fingerprint = self.snapshot().reviews[&review].fingerprint.clone();
-        self.write([Edit::Finish { review, fingerprint, note: String::new() }]);
+        self.write([Edit::Finish { review, fingerprint, note: String::new(), author: None }]);
     }
 
     /// Draws the people and their answers, and opens the review with its questions.

@@ -8,7 +8,7 @@ use egui_kittest::{
     kittest::{By, Queryable as _},
 };
 use muster_base::ids::WorkspaceId;
-use muster_core::navigation::screen::Screen;
+use muster_core::{navigation::screen::Screen, use_case::commands::ImportBundle};
 use muster_model::snapshot::snapshot_diff::SnapshotDiff;
 use muster_sync::{
     format::{
@@ -25,7 +25,7 @@ use muster_window::{
     app::App,
     bridge::{
         Call,
-        requests::{ExportBundle, ImportBundle},
+        requests::{ExportBundle, Run},
     },
     command::Effect,
     task::window_advice,
@@ -89,7 +89,7 @@ fn summary() -> BundleSummary {
 fn reply_with_summary(window: &mut Harness<'_, App>, fake_node: &FakeNode) {
     let workspace = fake_node::workspace_id(1);
     let reply_content = ImportedBundle { workspace, summary: summary() };
-    reply::<ImportBundle>(window, fake_node, Ok(reply_content));
+    reply::<Run<ImportBundle>>(window, fake_node, Ok(reply_content));
 }
 
 fn type_passphrase(window: &mut Harness<'_, App>, name: &str, text: &str) {
@@ -143,7 +143,7 @@ fn a_wrong_passphrase_can_be_corrected() {
     type_passphrase(&mut window, "Passphrase", "amber canal dune");
     press(&mut window, "Import");
     let wrong = Err(window_advice(&CommandError::Bundle(BundleError::WrongPassphrase)));
-    reply::<ImportBundle>(&mut window, &fake_node, wrong);
+    reply::<Run<ImportBundle>>(&mut window, &fake_node, wrong);
     assert!(shows(&window, "The passphrase does not open the file"));
     type_passphrase(&mut window, "Passphrase", " fern");
     press(&mut window, "Import");
@@ -168,7 +168,7 @@ fn a_file_that_left_changes_out_offers_one_that_requests_them() {
     let member = members.find(|it| it.name == "Jonas Weber").unwrap().id;
     let summary =
         BundleSummary { sender: Some(BundleSender { member, has_more: true }), ..summary() };
-    reply::<ImportBundle>(&mut window, &fake_node, Ok(ImportedBundle { workspace, summary }));
+    reply::<Run<ImportBundle>>(&mut window, &fake_node, Ok(ImportedBundle { workspace, summary }));
     assert!(shows_text(&window, "This device is missing changes that Jonas Weber has"));
     press(&mut window, "Save file for Jonas Weber");
     let requested = fake_node.requested();

@@ -37,7 +37,7 @@ use muster_sync::{
 use muster_system::background::BackgroundState;
 use muster_window::{
     app::App,
-    bridge::requests::Commit,
+    bridge::requests::Save,
     command::{Effect, WindowCommand},
 };
 
@@ -419,7 +419,7 @@ fn the_end_of_collecting_leads_to_the_discussion_or_else_to_the_result() {
         assert!(shows_text(&window, "Later answers are kept"));
         press(&mut window, "End now");
         fake_node.set_node_state(after.node_state());
-        reply::<Commit>(&mut window, &fake_node, Ok(Committed::default()));
+        reply::<Save>(&mut window, &fake_node, Ok(Committed::default()));
         assert_eq!(window.state().state().screen, screen);
     }
 }

@@ -4,7 +4,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
-use muster_core::navigation::screen::Screen;
+use muster_core::{navigation::screen::Screen, use_case::commands::ReplaceRecoveryCode};
 use muster_model::control::op::Role;
 use muster_sync::{
     format::{
@@ -13,7 +13,7 @@ use muster_sync::{
     },
     node::{command::NewRecoveryCode, state::NodeState},
 };
-use muster_window::{app::App, bridge::requests::ReplaceRecoveryCode};
+use muster_window::{app::App, bridge::requests::Run};
 
 use super::{
     collect_rows::{node_state, with_role, workspace},
@@ -118,7 +118,7 @@ fn an_owner_can_replace_the_recovery_code() {
     let workspace = fake_node::workspace_id(1);
     let text = "amber-falcon-seven".to_owned();
     let created = Ok(NewRecoveryCode { workspace, text });
-    reply::<ReplaceRecoveryCode>(&mut window, &fake_node, created);
+    reply::<Run<ReplaceRecoveryCode>>(&mut window, &fake_node, created);
     assert!(shows(&window, "amber-falcon-seven"));
     for key in [egui::Key::Escape, egui::Key::Enter, egui::Key::Enter] {
         press_key(&mut window, key);

@@ -14,7 +14,10 @@ use muster_base::{
     },
     time::{Date, Timestamp},
 };
-use muster_core::text::advice::Advice;
+use muster_core::{
+    text::advice::Advice,
+    use_case::commands::{NoteHandouts, RecordRequests},
+};
 use muster_intake::ask::Ask;
 use muster_model::{
     content::edit::Edit,
@@ -52,8 +55,7 @@ use muster_sync::{
 use muster_window::bridge::{
     AnyCall, Call, NodeBridge, Request,
     requests::{
-        Commit, NoteHandouts, ReadGuestHistory, ReadRequestBook, ReadUnsavedText, RecordRequests,
-        Run, Sign, SyncBeforeRemoval,
+        ReadGuestHistory, ReadRequestBook, ReadUnsavedText, Run, Save, Sign, SyncBeforeRemoval,
     },
 };
 
@@ -126,7 +128,7 @@ impl FakeNodeState {
     /// Reports the next applied change to the window as saved.
     pub(super) fn report_next(&mut self) {
         if self.reported < self.saved {
-            self.take_call::<Commit>().unwrap().responder.respond(Ok(Committed::default()));
+            self.take_call::<Save>().unwrap().responder.respond(Ok(Committed::default()));
             self.reported += 1;
         }
     }
@@ -185,10 +187,10 @@ impl FakeNodeState {
                 std::fs::write(&it.file, &plan.bytes).unwrap();
                 plan
             })
-            || self.answer(|node, it: NoteHandouts| {
-                node.sync_mut(it.workspace).handouts.add(it.handouts);
+            || self.answer(|node, Run(it): Run<NoteHandouts>| {
+                node.sync_mut(it.workspace).handouts.add(it.handouts.clone());
             })
-            || self.answer(|node, it: RecordRequests| node.record_requests(&it))
+            || self.answer(|node, Run(it): Run<RecordRequests>| node.record_requests(&it))
             || self.answer(|node, it: SyncBeforeRemoval| node.sync_with_online_peers(it.workspace))
     }
 
@@ -293,9 +295,9 @@ impl NodeBridge for FakeNode {
         let mut node = self.0.borrow_mut();
         let text = format!("{call:?}");
         let call: Box<dyn Any> = call;
-        if let Some(Call { request: Commit { workspace, changeset }, .. }) =
-            call.downcast_ref::<Call<Commit>>()
-        {
+        if let Some(Call { request: Save(prepared), .. }) = call.downcast_ref::<Call<Save>>() {
+            let workspace = prepared.workspace_id().unwrap();
+            let changeset = prepared.changes();
             let describe = |edit| format!("Edit {{ workspace: {workspace:?}, edit: {edit:?} }}");
             node.requested.extend(changeset.edits().iter().map(describe));
             node.changesets.push(changeset.clone());

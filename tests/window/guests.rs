@@ -14,7 +14,7 @@ use muster_model::{
 };
 use muster_scoring::answer::{Answer, AnswerRoute, Recording};
 use muster_sync::node::command::Committed;
-use muster_window::{app::App, bridge::requests::Commit};
+use muster_window::{app::App, bridge::requests::Save};
 
 use super::{
     drop_file, fake_node, go_to,
@@ -273,7 +273,7 @@ fn a_reply_with_only_words_stays_on_the_page_until_it_was_in_view() {
     give_to_jonas(&mut window, "answer.txt");
     press(&mut window, "Record 1 answer");
     let saved = Committed { envelopes: Vec::new(), recovery_code: None };
-    reply::<Commit>(&mut window, &fake_node, Ok(saved));
+    reply::<Save>(&mut window, &fake_node, Ok(saved));
     wait_for(&mut window, "2 on both");
     assert!(!shows_text(&window, "answer.txt"));
 }

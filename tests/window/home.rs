@@ -2,14 +2,14 @@
 
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use muster_base::time::Timestamp;
-use muster_core::navigation::screen::Screen;
+use muster_core::{navigation::screen::Screen, use_case::commands::GoOnline};
 use muster_demo::DemoWindow;
 use muster_model::control::{
     ReviewState,
     op::{Role, Secrecy},
 };
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};
-use muster_window::bridge::requests::GoOnline;
+use muster_window::bridge::requests::Run;
 
 use super::{
     fake_node::{self, NO_REQUESTS},
@@ -164,7 +164,7 @@ fn a_window_of_the_demo_goes_offline_and_back_to_this_computer_only() {
         window.state_mut().state_mut().demo = Some(DemoWindow::Colleague);
         window.run();
         press(&mut window, button);
-        assert_eq!(node.state_mut().take_call::<GoOnline>().unwrap().request.mode, wanted);
+        assert_eq!(node.state_mut().take_call::<Run<GoOnline>>().unwrap().request.0.mode, wanted);
     }
 }
 

@@ -8,7 +8,7 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_base::ids::InviteId;
-use muster_core::navigation::screen::Screen;
+use muster_core::{navigation::screen::Screen, people::tickets::MakeTickets};
 use muster_model::{
     control::{
         Invite, ReviewState,
@@ -23,7 +23,7 @@ use muster_sync::{
     },
     node::{command::CommandError, state::NodeState},
 };
-use muster_window::{app::App, bridge::requests::MakeTickets, task::window_advice};
+use muster_window::{app::App, bridge::requests::Run, task::window_advice};
 
 use super::{
     SMALL_SIZES, assert_fits,
@@ -127,7 +127,7 @@ fn invite_tom(node_state: NodeState, ticket: Ticket) -> (Harness<'static, App>, 
     enter_person(&mut window, "Tom", " <tom@example.com>");
     press(&mut window, "Add 1 person");
     fake_node.set_node_state(node_state);
-    reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket]));
+    reply::<Run<MakeTickets>>(&mut window, &fake_node, Ok(vec![ticket]));
     (window, fake_node)
 }
 
@@ -264,7 +264,11 @@ fn an_invitation_of_an_earlier_session_stays_valid_when_it_is_sent_again() {
     let (mut window, fake_node) = open_collect(online(with_invitation(|_| {})));
     press(&mut window, "Invite again: Tom");
     assert_eq!(fake_node.requested().len(), 1);
-    reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![Ticket { secret: [3; 16], ..ticket() }]));
+    reply::<Run<MakeTickets>>(
+        &mut window,
+        &fake_node,
+        Ok(vec![Ticket { secret: [3; 16], ..ticket() }]),
+    );
     assert!(!fake_node.requested()[0].contains("RevokeInvite("));
 }
 
@@ -276,7 +280,7 @@ fn an_invitation_that_names_an_earlier_way_is_repeated_when_it_is_sent_again() {
         press(&mut window, "Done");
         assert!(shows(&window, "Not asked yet"), "it was neither written, copied nor saved");
         press(&mut window, "Invite: Tom");
-        reply::<MakeTickets>(
+        reply::<Run<MakeTickets>>(
             &mut window,
             &fake_node,
             Ok(vec![Ticket { secret: [3; 16], ..ticket() }]),
@@ -315,7 +319,7 @@ fn a_respondent_can_only_add_an_own_device_and_is_told_that_it_acts_for_them() {
     assert!(fake_node.requested()[0].contains(&format!("member: {me:?}")));
     let mut ticket = ticket();
     ticket.heading.is_known = true;
-    reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket]));
+    reply::<Run<MakeTickets>>(&mut window, &fake_node, Ok(vec![ticket]));
     assert!(shows_text(&window, "can act as you"));
 }
 
@@ -325,7 +329,7 @@ fn a_refused_invitation_is_explained_and_the_list_is_kept() {
     enter_person(&mut window, "Tom", "");
     press(&mut window, "Add 1 person");
     let refused = CommandError::Refused("only facilitators invite".into());
-    reply::<MakeTickets>(&mut window, &fake_node, Err(window_advice(&refused)));
+    reply::<Run<MakeTickets>>(&mut window, &fake_node, Err(window_advice(&refused)));
     assert!(shows(&window, "Only facilitators invite"));
     press(&mut window, "Done");
     assert!(!window.get_by_label("Add 1 person").accesskit_node().is_disabled());
@@ -395,7 +399,7 @@ fn inviting_fits_a_small_window() {
         assert_fits(&window);
         press(&mut window, "Add 1 person");
         fake_node.set_node_state(online(with_invitation(|_| {})));
-        reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket()]));
+        reply::<Run<MakeTickets>>(&mut window, &fake_node, Ok(vec![ticket()]));
         assert!(shows(&window, "Copy: Tom"));
         assert_fits(&window);
     }

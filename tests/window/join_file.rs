@@ -3,7 +3,7 @@
 use std::fs;
 
 use muster_base::ids::{DeviceId, WorkspaceId};
-use muster_core::navigation::screen::Screen;
+use muster_core::{navigation::screen::Screen, use_case::commands::AnswerRequestFile};
 use muster_model::control::op::Role;
 use muster_sync::{
     format::{address::NetworkMode, ticket},
@@ -12,7 +12,7 @@ use muster_sync::{
         state::NodeState,
     },
 };
-use muster_window::{bridge::requests::AnswerRequestFile, task::window_advice};
+use muster_window::{bridge::requests::Run, task::window_advice};
 
 use super::{
     drop_file, fake_node,
@@ -43,14 +43,18 @@ fn a_dropped_request_is_accepted_by_the_user_and_works_only_once() {
     fs::write(&path, b"sealed").unwrap();
     drop_file(&mut window, &path);
     wait_for(&mut window, "Preparing the file");
-    reply::<AnswerRequestFile>(&mut window, &fake_node, Ok(join_file(id, None)));
+    reply::<Run<AnswerRequestFile>>(&mut window, &fake_node, Ok(join_file(id, None)));
     assert!(shows(&window, "Asks to join as a facilitator."));
     assert!(shows(&window, &ticket::verification_words(id, &JOINING_DEVICE)));
     press(&mut window, "Accept");
     let requested = fake_node.requested();
     assert!(requested[0].ends_with("decision: AsTicketAllows }"), "{requested:?}");
     assert!(requested[1].ends_with("decision: Admit }"), "{requested:?}");
-    reply::<AnswerRequestFile>(&mut window, &fake_node, Ok(join_file(id, Some(vec![0; 3000]))));
+    reply::<Run<AnswerRequestFile>>(
+        &mut window,
+        &fake_node,
+        Ok(join_file(id, Some(vec![0; 3000]))),
+    );
     assert!(shows(&window, "Tom Brandt has joined"));
     assert!(shows(&window, "Save file"));
 
@@ -58,7 +62,7 @@ fn a_dropped_request_is_accepted_by_the_user_and_works_only_once() {
     drop_file(&mut window, &path);
     wait_for(&mut window, "Preparing the file");
     let used = CommandError::Request("it was already used".to_owned());
-    reply::<AnswerRequestFile>(&mut window, &fake_node, Err(window_advice(&used)));
+    reply::<Run<AnswerRequestFile>>(&mut window, &fake_node, Err(window_advice(&used)));
     assert!(shows(&window, "The request to join was not accepted: it was already used"));
 }
 

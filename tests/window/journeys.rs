@@ -1,10 +1,13 @@
 //! Complete tasks in the window over a real node. The tests check the stored result.
 
-use std::path::Path;
+use std::{path::Path, sync::Arc};
 
 use egui_kittest::Harness;
 use muster_base::ids::NodeId;
-use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
+use muster_core::{
+    navigation::screen::Screen, setup::create::CreateWorkspace, text::advice::english_refusal,
+    use_case::commands::EraseRecoveryCode,
+};
 use muster_model::{
     content::{agreement::Agreement, edit::Edit},
     control::{
@@ -24,16 +27,13 @@ use muster_sync::{
 };
 use muster_window::{
     app::App,
-    bridge::{
-        Call,
-        requests::{CreateWorkspace, EraseRecoveryCode},
-    },
+    bridge::{Call, requests::Run},
     command::Effect,
 };
 
 use super::{
-    commit_unchecked, drop_file, go_to, open_with_node, press, press_anywhere, press_key,
-    press_shortcut, shows_text,
+    Unchecked, drop_file, go_to, open_with_node, press, press_anywhere, press_key, press_shortcut,
+    shows_text,
     two_devices::{
         LAPTOP, PAD, TwoDevices, answer_offline, block_on, edit, member_named, question,
         start_online, sync, synced_workspace,
@@ -88,7 +88,8 @@ pub(super) fn stored_workspaces(data_dir: &Path) -> Vec<Workspace> {
 /// Creates and opens a workspace of Mara's that has no review.
 pub(super) fn create_empty_workspace(window: &mut Harness<'_, App>, organisation: &str) {
     let [name, me, device] = [organisation, "Mara", "Laptop"].map(str::to_owned);
-    let (call, _task) = Call::start(CreateWorkspace { name, me, device });
+    let (call, _task) =
+        Call::start(Run(Arc::new(CreateWorkspace { name, me, device, first_review: None })));
     window.state_mut().push_effect(Effect::Call(call));
     let created = |window: &Harness<'_, App>| {
         let mut all = window.state().node_state().workspaces.values();
@@ -105,7 +106,7 @@ pub(super) fn create_workspace(window: &mut Harness<'_, App>, organisation: &str
     create_empty_workspace(window, organisation);
     let workspace = window.state().state().workspace.unwrap();
     let step = SafetyStep::Code;
-    let (call, _task) = Call::start(EraseRecoveryCode { workspace });
+    let (call, _task) = Call::start(Run(Arc::new(EraseRecoveryCode { workspace })));
     window.state_mut().push_effect(Effect::Call(call));
     wait_until(window, |it| {
         it.state().node_state().workspaces[&workspace].sync.safety.steps_taken.contains(&step)
@@ -124,7 +125,7 @@ pub(super) fn open_review(window: &mut Harness<'_, App>, members: &[&str]) {
     for member in workspace.members.values().filter(|it| members.contains(&it.name.as_str())) {
         let add = dimensions.iter().map(|it| it.id.clone()).collect();
         let assign = Edit::Assign { review: review.id, member: member.id, add, remove: Vec::new() };
-        window.state_mut().push_effect(commit_unchecked(assign));
+        window.state_mut().run_case(Unchecked(assign));
     }
     go_to(window, Screen::Collect);
     wait_until(window, is_saved);

@@ -78,8 +78,9 @@ use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_core::{
     navigation::screen::Screen,
     text::advice::{Advice, english_refusal},
+    use_case::{CaseContext, CaseError, EditCase, Outcome, Preview},
 };
-use muster_model::{content::edit::Edit, intent::Changeset};
+use muster_model::{content::edit::Edit, intent::Changeset, snapshot::Workspace};
 use muster_sync::node::{self, command::NodeOptions, state::NodeState};
 use muster_window::{
     app::App,
@@ -93,6 +94,7 @@ use muster_window_tests::{
 };
 
 use fake_node::FakeNode;
+use muster_base::ids::EnvelopeId;
 
 /// Opens the window over a fake node with `node_state`.
 fn open(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
@@ -187,9 +189,20 @@ fn choose_for(window: &mut Harness<'_, App>, name: &str, command: &str) {
     window.run();
 }
 
-/// Returns the effect that writes `edit` without an intent, to set the scene of a test.
-fn commit_unchecked(edit: Edit) -> Effect {
-    Effect::Commit(Changeset::unchecked(vec![edit]))
+/// Writes an edit without an intent, to set the scene of a test.
+#[derive(Debug)]
+struct Unchecked(Edit);
+
+impl EditCase for Unchecked {
+    type Facts = ();
+
+    fn prepare(&self, _: CaseContext<'_>) -> Result<Preview, CaseError> {
+        Ok(Changeset::unchecked(vec![self.0.clone()]).into())
+    }
+
+    fn conclude(&self, _: &Workspace, _: &[EnvelopeId]) -> Outcome<()> {
+        Outcome::silent(())
+    }
 }
 
 /// Answers a request of the window, and runs the window until it settles.

@@ -25,7 +25,7 @@ use muster_sync::{
         state::NodeState,
     },
 };
-use muster_window::{app::App, bridge::requests::Commit, task::window_advice};
+use muster_window::{app::App, bridge::requests::Save, task::window_advice};
 
 use super::{
     SMALL_SIZES, assert_fits,
@@ -89,7 +89,7 @@ fn open_after_closed_review(secrecy: Secrecy) -> (Harness<'static, App>, FakeNod
 /// Reports that the operation `op` was saved.
 fn reply_saved(window: &mut Harness<'_, App>, fake_node: &FakeNode, op: EnvelopeId) {
     let saved = Ok(Committed { envelopes: vec![op], recovery_code: None });
-    reply::<Commit>(window, fake_node, saved);
+    reply::<Save>(window, fake_node, saved);
 }
 
 /// Adds the assessment that the operation `op` created.
@@ -224,7 +224,7 @@ fn a_refused_review_is_explained_on_this_page() {
     let (mut window, fake_node) = open_page(empty_workspace());
     start(&mut window, &fake_node);
     let refused = CommandError::Refused(Refusal::BadName { what: NamedItem::Review, most: 200 });
-    reply::<Commit>(&mut window, &fake_node, Err(window_advice(&refused)));
+    reply::<Save>(&mut window, &fake_node, Err(window_advice(&refused)));
     assert!(shows_text(&window, "The review was not started: A review needs a name of 1 to 200"));
     press(&mut window, "Start review");
     assert_eq!(fake_node.requested().len(), 2, "one can try again");

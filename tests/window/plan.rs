@@ -12,7 +12,7 @@ use muster_base::{
     ids::{ActionId, AssessmentId},
     time::Timestamp,
 };
-use muster_core::navigation::screen::Screen;
+use muster_core::{navigation::screen::Screen, use_case::undo::UndoDirection};
 use muster_model::{
     content::{
         action::{
@@ -38,11 +38,10 @@ use muster_sync::node::state::NodeState;
 use muster_window::{
     app::App,
     command::{Effect, WindowCommand},
-    state::undo::UndoDirection,
 };
 
 use super::{
-    DEFAULT_SIZE, SMALL_SIZES, assert_fits, commit_unchecked,
+    DEFAULT_SIZE, SMALL_SIZES, Unchecked, assert_fits,
     fake_node::{FakeNode, NO_REQUESTS, NOW, set_own_role},
     go_to, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere, press_key,
     shows, shows_text, tab_to,
@@ -437,7 +436,7 @@ fn a_completed_routine_is_undone_with_its_date_and_offered_as_a_test() {
     let review = stored_review(&window).id;
     let question = node_id("technology.backup");
     let answers = vec![(question.clone(), Some(level(4)))];
-    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
+    window.state_mut().run_case(Unchecked(Edit::Answer { review, answers }));
     window.state_mut().state_mut().go(Screen::Plan);
     let answer = |window: &Harness<'_, App>| {
         stored_review(window)
@@ -649,7 +648,7 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
     let pack = shipped_frameworks().remove(0).canonical_bytes();
     let create =
         Edit::CreateAssessment { pack, title: "Security".to_owned(), scope: String::new() };
-    window.state_mut().push_effect(commit_unchecked(create));
+    window.state_mut().run_case(Unchecked(create));
     let first = |window: &Harness<'_, App>| {
         let node_state = window.state().node_state();
         node_state
@@ -668,7 +667,7 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
         due: None,
         assignments: Vec::new(),
     };
-    window.state_mut().push_effect(commit_unchecked(open));
+    window.state_mut().run_case(Unchecked(open));
     let review = |window: &Harness<'_, App>| {
         let node_state = window.state().node_state();
         node_state
@@ -680,10 +679,10 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
     wait_until(&mut window, |it| review(it).is_some());
     let review = review(&window).unwrap();
     let answers = vec![(node_id("leadership.ownership"), Some(level(2)))];
-    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
+    window.state_mut().run_case(Unchecked(Edit::Answer { review, answers }));
     let target_level = Some(TargetLevel::Option("level4".parse().unwrap()));
     let settings = vec![Setting::Target { node: node_id("leadership.ownership"), target_level }];
-    window.state_mut().push_effect(commit_unchecked(Edit::Set {
+    window.state_mut().run_case(Unchecked(Edit::Set {
         assessment,
         review: Some(review),
         settings,
@@ -738,7 +737,7 @@ fn undo_right_after_an_edit_reverts_only_that_edit() {
     // Undo follows immediately, before the change is saved.
     let answers = vec![(question.clone(), Some(level(4)))];
     let review = stored_review(&window).id;
-    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
+    window.state_mut().run_case(Unchecked(Edit::Answer { review, answers }));
     window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
     window.state_mut().push_effect(Effect::Run(WindowCommand::Redo));
     let has_answer = |window: &Harness<'_, App>, expected: Answer| {

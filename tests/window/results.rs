@@ -20,7 +20,7 @@ use muster_scoring::{
     framework::shipped_frameworks,
 };
 use muster_sync::node::state::NodeState;
-use muster_window::{app::App, bridge::requests::Commit};
+use muster_window::{app::App, bridge::requests::Save};
 
 use super::{
     SMALL_SIZES, assert_fits,
@@ -210,7 +210,7 @@ fn a_summary_is_saved_however_it_is_left_and_survives_a_failed_save() {
     let requested = fake_node.requested();
     assert!(requested[0].contains("Dana Reyes"), "{requested:?}");
     assert!(!requested[0].contains("Summary"), "only changed fields are saved");
-    fake_node.reply::<Commit>(Err(Advice::new("The disk is full", "")));
+    fake_node.reply::<Save>(Err(Advice::new("The disk is full", "")));
     window.run_steps(3);
     super::go_to(&mut window, Screen::Result);
     assert_eq!(super::typing::field_value(&window, "Prepared by"), "Dana Reyes");

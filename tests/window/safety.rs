@@ -8,7 +8,10 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_base::ids::{EnvelopeId, MemberId};
-use muster_core::navigation::screen::Screen;
+use muster_core::{
+    navigation::screen::Screen, setup::protect_key::ProtectKey,
+    use_case::commands::EraseRecoveryCode,
+};
 use muster_model::{
     content::edit::Edit,
     control::{ReviewState, op::Secrecy},
@@ -27,7 +30,7 @@ use muster_sync::{
 use muster_system::data_location::DataFolderKind;
 use muster_window::{
     app::App,
-    bridge::requests::{EraseRecoveryCode, ReadKeptCode},
+    bridge::requests::{ReadKeptCode, Run},
     command::Effect,
     files,
 };
@@ -78,8 +81,8 @@ fn postpone_first_dialog(data_dir: &Path) -> String {
     assert!(!shows_text(&window, TITLE));
     let workspace = window.state().state().workspace(window.state().node_state()).unwrap();
     let review = workspace.current_review().unwrap().id;
-    let close = super::commit_unchecked(Edit::CloseReview(review));
-    window.state_mut().push_effect(close);
+    let close = super::Unchecked(Edit::CloseReview(review));
+    window.state_mut().run_case(close);
     wait_for(&mut window, STEP);
     press(&mut window, STEP);
     wait_until(&mut window, |it| shown_code(it).is_some());
@@ -159,7 +162,7 @@ fn a_key_in_the_keychain_requires_the_code_and_the_backup_can_be_skipped() {
         assert!(!shows(&window, "Not now") && is_disabled(&window, "Continue"));
         press_anywhere(&mut window, "Copy");
         press_anywhere(&mut window, "Continue");
-        reply::<EraseRecoveryCode>(&mut window, &fake_node, Ok(()));
+        reply::<Run<EraseRecoveryCode>>(&mut window, &fake_node, Ok(()));
         assert!(shows(&window, "Choose a backup folder"));
         press(&mut window, "Not now");
         assert!(shown_code(&window).is_none() && !shows(&window, "Choose a backup folder"));
@@ -173,7 +176,7 @@ fn a_code_that_can_not_be_erased_locks_no_one_out() {
     press_anywhere(&mut window, "Copy");
     press_anywhere(&mut window, "Continue");
     let failure = muster_core::text::advice::Advice::new("The disk is full", "");
-    reply::<EraseRecoveryCode>(&mut window, &fake_node, Err(failure));
+    reply::<Run<EraseRecoveryCode>>(&mut window, &fake_node, Err(failure));
     assert!(shows(&window, "The disk is full"));
     press(&mut window, "Not now");
     assert!(shown_code(&window).is_none());
@@ -198,7 +201,7 @@ fn the_backup_proposes_the_folder_of_another_organisation() {
     show_code(&mut window, &fake_node);
     press_anywhere(&mut window, "Copy");
     press_anywhere(&mut window, "Continue");
-    reply::<EraseRecoveryCode>(&mut window, &fake_node, Ok(()));
+    reply::<Run<EraseRecoveryCode>>(&mut window, &fake_node, Ok(()));
     assert!(shows_text(&window, "/media/clients") && shows(&window, "Start backup"));
 }
 
@@ -245,11 +248,7 @@ fn a_keychain_that_fails_is_asked_once_and_the_status_says_so() {
     window.state_mut().state_mut().location.kind = DataFolderKind::UserDefault;
     window.run_steps(4);
     let failure = muster_core::text::advice::Advice::new("No keychain", "");
-    reply::<muster_window::bridge::safety::MoveKeyToKeychain>(
-        &mut window,
-        &fake_node,
-        Err(failure),
-    );
+    reply::<Run<ProtectKey>>(&mut window, &fake_node, Err(failure));
     press(&mut window, "Status: Key not protected");
     press_anywhere(&mut window, "Set a passphrase");
     assert!(shows(&window, "New passphrase"));

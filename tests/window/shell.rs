@@ -14,7 +14,6 @@ use muster_core::{
 use muster_model::{
     content::edit::Edit,
     control::{ReviewState, op::Secrecy},
-    intent::Changeset,
     rights::refusal::Refusal,
 };
 use muster_sync::{
@@ -23,7 +22,7 @@ use muster_sync::{
 };
 use muster_window::{
     app::App,
-    bridge::requests::Commit,
+    bridge::requests::Save,
     command::{Effect, WindowCommand},
     state::{Overlay, toasts::ToastKind},
     task::window_advice,
@@ -134,10 +133,9 @@ fn identical_refusals_show_one_message_which_stays_until_closed() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     for _ in 0..2 {
         let refused = Err(window_advice(&CommandError::Refused(Refusal::ReviewClosed)));
-        let changeset = Changeset::unchecked(vec![Edit::Submit(ReviewId::from_bytes([3; 16]))]);
-        window.state_mut().push_effect(Effect::CommitIn(fake_node::workspace_id(1), changeset));
+        window.state_mut().run_case(super::Unchecked(Edit::Submit(ReviewId::from_bytes([3; 16]))));
         window.run();
-        fake_node.reply::<Commit>(refused);
+        fake_node.reply::<Save>(refused);
     }
     window.run_steps(2);
     window.run();

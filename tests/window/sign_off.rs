@@ -18,8 +18,8 @@ use muster_scoring::{
 use muster_window::app::App;
 
 use super::{
-    SMALL_SIZES, assert_fits, commit_unchecked, open_new_workspace, open_sized, open_workspace_on,
-    press, press_anywhere, shows, shows_text,
+    SMALL_SIZES, Unchecked, assert_fits, open_new_workspace, open_sized, open_workspace_on, press,
+    press_anywhere, shows, shows_text,
     test_review::{MARA, TestReview, level},
     wait_until,
 };
@@ -42,12 +42,12 @@ fn open_answered_review(folder: &tempfile::TempDir) -> Harness<'static, App> {
     let pack = shipped_frameworks().remove(0).canonical_bytes();
     let title = "Programme".to_owned();
     let scope = String::new();
-    window.state_mut().push_effect(commit_unchecked(Edit::CreateAssessment { pack, title, scope }));
+    window.state_mut().run_case(Unchecked(Edit::CreateAssessment { pack, title, scope }));
     wait_until(&mut window, |window| {
         workspace(window).is_some_and(|it| !it.assessments.is_empty())
     });
     let assessment = *workspace(&window).unwrap().assessments.keys().next().unwrap();
-    window.state_mut().push_effect(commit_unchecked(Edit::OpenReview {
+    window.state_mut().run_case(Unchecked(Edit::OpenReview {
         assessment,
         title: "2026 H2".to_owned(),
         secrecy: Secrecy::Open,
@@ -66,7 +66,7 @@ fn answer(window: &mut Harness<'_, App>, level: &str) {
     let new_answer = Answer::new(AnswerValue::Option(level.parse().unwrap()));
     let question = "leadership.ownership".parse().unwrap();
     let answers = vec![(question, Some(new_answer.clone()))];
-    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
+    window.state_mut().run_case(Unchecked(Edit::Answer { review, answers }));
     wait_until(window, |window| {
         let lanes = self::review(window).unwrap().lanes.values();
         lanes

@@ -26,7 +26,7 @@ use muster_window::{
 };
 
 use super::{
-    DEFAULT_SIZE, SMALL_SIZES, assert_fits, commit_unchecked,
+    DEFAULT_SIZE, SMALL_SIZES, Unchecked, assert_fits,
     fake_node::{FakeNode, NO_REQUESTS, set_own_role},
     go_to, happens, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere,
     shows, shows_text,
@@ -209,7 +209,7 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
         title: "Plants".to_owned(),
         scope: String::new(),
     };
-    window.state_mut().push_effect(commit_unchecked(create));
+    window.state_mut().run_case(Unchecked(create));
     wait_until(&mut window, |window| {
         window
             .state()
@@ -227,7 +227,7 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
         due: None,
         assignments: Vec::new(),
     };
-    window.state_mut().push_effect(commit_unchecked(open));
+    window.state_mut().run_case(Unchecked(open));
     wait_until(&mut window, |it| review(it).is_some());
     go_to(&mut window, Screen::Plan);
     open_detail(&mut window, "Targets");

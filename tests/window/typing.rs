@@ -9,7 +9,7 @@ use egui_kittest::{
 use muster_core::navigation::screen::Screen;
 use muster_model::control::{ReviewState, op::Secrecy};
 use muster_sync::node::command::Committed;
-use muster_window::{app::App, bridge::requests::Commit};
+use muster_window::{app::App, bridge::requests::Save};
 
 use super::{
     fake_node::{self, FakeNode, NO_REQUESTS},
@@ -380,7 +380,7 @@ fn undo_does_nothing_behind_a_dialog() {
 /// Reports all requested changes to the window as saved.
 pub(super) fn report_all_saved(fake_node: &FakeNode) {
     let mut node = fake_node.state_mut();
-    while let Some(call) = node.take_call::<Commit>() {
+    while let Some(call) = node.take_call::<Save>() {
         call.responder.respond(Ok(Committed::default()));
     }
 }

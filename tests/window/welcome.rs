@@ -5,16 +5,13 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_core::{navigation::screen::Screen, setup::restore::Restore};
+use muster_demo::CreateExample;
 use muster_sync::{
     format::{address::DeviceAddress, keys::identity::RecoverySecret},
     node::{command::CommandError, state::NodeState},
     replica::RestoreError,
 };
-use muster_window::{
-    app::App,
-    bridge::requests::{CreateExample, Run},
-    task::window_advice,
-};
+use muster_window::{app::App, bridge::requests::Run, task::window_advice};
 
 use super::{
     fake_node::{self, NO_REQUESTS},
@@ -149,8 +146,8 @@ fn the_example_is_created_and_opened() {
     let (mut window, fake_node) = open(NodeState::default());
     press(&mut window, "See an example");
     assert_eq!(fake_node.requested().len(), 1);
-    let example = fake_node.state_mut().take_call::<CreateExample>().unwrap();
-    example.request.progress.report("Mara Okonjo meets Priya Nair".to_owned());
+    let example = fake_node.state_mut().take_call::<Run<CreateExample>>().unwrap();
+    example.request.0.steps.report("Mara Okonjo meets Priya Nair".to_owned());
     window.run();
     assert!(shows(&window, "Mara Okonjo meets Priya Nair"));
     let node_state = fake_node::several_workspaces();

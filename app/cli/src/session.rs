@@ -14,18 +14,14 @@ use std::{
 
 use muster_base::ids::{MemberId, NodeId, WorkspaceId};
 use muster_core::{
-    caution::describe_caution,
     collect::answer::AskedQuestion,
     text::{
-        advice::Advice,
         i18n::tr,
         labels::{self, join_names},
     },
+    use_case::app_node::AppNode,
 };
 use muster_model::{
-    content::edit::Edit,
-    control::ReviewState,
-    intent::{Caution, Changeset, Intent, IntentContext},
     review::RecordAnswers,
     rights::Permission,
     snapshot::{LaneAccess, Review, Workspace, visible::Seal},
@@ -37,14 +33,13 @@ use muster_scoring::{
 use muster_sync::{
     format::address::NetworkMode,
     node::{
-        self, NodeHandle, clock,
-        command::Committed,
+        self, clock,
         state::{NodeState, SyncedWorkspace, unfinished::StepKind},
     },
 };
 use muster_system::{
     background::{BackgroundState, BackgroundSync},
-    keychain, local_time,
+    local_time,
 };
 use tokio::sync::broadcast::error::RecvError;
 
@@ -56,16 +51,15 @@ use crate::{
         language::LanguageOption,
     },
     output::{
-        CliOutput, OutputFormat, end_sentence,
+        CliOutput, OutputFormat,
         failure::Failure,
         notes::{self, device_owner},
-        remedies,
     },
 };
 
 /// An opened data directory.
 pub(super) struct CliSession {
-    node: NodeHandle,
+    node: AppNode,
     workspace_name: Option<String>,
     review_name: Option<String>,
     mode: Option<NetworkMode>,
@@ -273,7 +267,7 @@ impl CliSession {
     ) -> Result<Self, Failure> {
         let options = globals.node_options(need)?;
         let data_dir = options.data_dir.clone();
-        let node = node::start_on_demand(options)?;
+        let node = AppNode::start_on_demand(options)?;
         if workspaces != WorkspaceChoice::Nothing
             && let Err(failure) = unlock_workspaces(&node, globals).await
         {
@@ -457,53 +451,9 @@ impl CliSession {
         self.workspace_name.as_deref()
     }
 
-    /// Returns the node, for everything except writing a changeset.
-    pub(super) fn node(&self) -> &NodeHandle {
+    /// Returns the node, to read from it and to sync.
+    pub(super) fn node(&self) -> &AppNode {
         &self.node
-    }
-
-    /// Carries out an intent. Returns once its edits are on disk. Without `consent`, a caution
-    /// changes nothing and asks for a decision; with it, the caution is printed as a note.
-    pub(super) async fn commit(
-        &self,
-        workspace: &Workspace,
-        intent: &(impl Intent + ?Sized),
-        consent: UserConsent,
-    ) -> Result<Committed, Failure> {
-        let changeset = prepare(workspace, intent)?;
-        confirm_cautions(workspace, changeset.cautions(), consent)?;
-        self.commit_confirmed(workspace.id, changeset).await
-    }
-
-    /// Writes a changeset whose cautions were accepted. Returns once its edits are on disk.
-    pub(super) async fn commit_confirmed(
-        &self,
-        workspace: WorkspaceId,
-        changeset: Changeset,
-    ) -> Result<Committed, Failure> {
-        let changed_object =
-            changeset.edits().iter().find_map(|it| self.describe_ambiguous_object(workspace, it));
-        let committed = self.node.commit(workspace, changeset).await?;
-        if let Some(changed_object) = changed_object {
-            CliOutput::standard(OutputFormat::Text).note(format!("In {changed_object}:"))?;
-        }
-        Ok(committed)
-    }
-
-    /// Names the review or plan that an edit changes if there are several assessments or open
-    /// reviews, so that the user notices a mistake.
-    fn describe_ambiguous_object(&self, workspace: WorkspaceId, edit: &Edit) -> Option<String> {
-        let node_state = self.node_state();
-        let workspace = &node_state.workspaces.get(&workspace)?.workspace;
-        let has_several_assessments = workspace.latest_assessments().len() > 1;
-        if let Some(review) = edit.changed_review() {
-            let open = workspace.reviews.values().filter(|it| it.state != ReviewState::Closed);
-            let is_ambiguous = has_several_assessments || open.count() > 1;
-            let review = workspace.reviews.get(&review).filter(|_| is_ambiguous);
-            return review.map(|it| labels::review_title(workspace, it));
-        }
-        let assessment = workspace.assessments.get(&edit.changed_assessment()?)?;
-        has_several_assessments.then(|| format!("“{}”", assessment.title))
     }
 
     /// Prints events to standard error if `--verbose` is set, and else the progress of a long sync.
@@ -557,48 +507,6 @@ impl CliSession {
     }
 }
 
-/// Prepares an intent at the current time.
-pub(super) fn prepare(
-    workspace: &Workspace,
-    intent: &(impl Intent + ?Sized),
-) -> Result<Changeset, Failure> {
-    let now = clock::now();
-    Ok(intent.prepare(&IntentContext { workspace, now, today: local_time::local_day(now) })?)
-}
-
-/// Asks for a decision about all `cautions` at once. With `consent` it prints them as notes
-/// instead.
-pub(super) fn confirm_cautions(
-    workspace: &Workspace,
-    cautions: &[Caution],
-    consent: UserConsent,
-) -> Result<(), Failure> {
-    let describe = |caution: &Caution| {
-        let Advice { headline, remedy } = describe_caution(workspace, caution);
-        let sentences = [remedy.as_str(), remedies::for_caution(caution).unwrap_or_default()];
-        let sentences: Vec<String> =
-            sentences.into_iter().filter(|it| !it.is_empty()).map(end_sentence).collect();
-        Advice::new(end_sentence(&headline), sentences.join(" "))
-    };
-    if consent == UserConsent::Given {
-        let mut out = CliOutput::standard(OutputFormat::Text);
-        for caution in cautions {
-            out.note(end_sentence(&describe_caution(workspace, caution).headline))?;
-        }
-        return Ok(());
-    }
-    let mut described = cautions.iter().map(describe);
-    let Some(first) = described.next() else { return Ok(()) };
-    // Each further caution has a line of its own, so that its advice stands beside it.
-    let mut lines = vec![first.remedy];
-    lines
-        .extend(described.map(|it| format!("{} {}", it.headline, it.remedy).trim_end().to_owned()));
-    lines.push("To continue, use --yes".to_owned());
-    lines.retain(|it| !it.is_empty());
-    let separator = if cautions.len() == 1 { " " } else { "\n" };
-    Err(Failure::decision(first.headline, lines.join(separator)))
-}
-
 /// The workspaces whose logs a command reads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum WorkspaceChoice<'a> {
@@ -608,7 +516,7 @@ pub(crate) enum WorkspaceChoice<'a> {
     All,
 }
 
-async fn load_workspaces(node: &NodeHandle, choice: WorkspaceChoice<'_>) -> Result<(), Failure> {
+async fn load_workspaces(node: &AppNode, choice: WorkspaceChoice<'_>) -> Result<(), Failure> {
     match choice {
         WorkspaceChoice::Nothing => return Ok(()),
         WorkspaceChoice::Named(name) => {
@@ -628,9 +536,9 @@ async fn load_workspaces(node: &NodeHandle, choice: WorkspaceChoice<'_>) -> Resu
 
 /// Unlocks the workspaces that the keychain or the given passphrase opens. Fails if the passphrase
 /// opens none.
-async fn unlock_workspaces(node: &NodeHandle, globals: &GlobalOptions) -> Result<(), Failure> {
+async fn unlock_workspaces(node: &AppNode, globals: &GlobalOptions) -> Result<(), Failure> {
     // Workspaces that stay locked are reported when a command needs one.
-    keychain::open_locked(node).await;
+    node.unlock_from_keychain().await;
     let node_state = Arc::clone(&node.watch_state().borrow());
     let with_passphrase = node_state.unopened.iter().filter(|it| !it.needs_keychain);
     let locked: Vec<WorkspaceId> = with_passphrase.filter_map(|it| it.locked).collect();

@@ -12,4 +12,5 @@ pub mod marked_devices;
 pub mod member;
 pub mod members;
 pub mod team;
+pub mod tickets;
 pub mod waiting;

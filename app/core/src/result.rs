@@ -2,6 +2,7 @@
 
 pub mod crosswalk_reading;
 pub mod export;
+pub mod finish;
 pub mod overview;
 pub mod page;
 pub mod remarks;

@@ -3,6 +3,7 @@
 
 pub mod add_folder;
 pub mod continue_workspace;
+pub mod create;
 pub mod defaults;
 pub mod example;
 pub mod folder;
@@ -11,9 +12,11 @@ pub mod library;
 pub mod migration;
 pub mod network_mode;
 pub mod organisation;
+pub mod protect_key;
 pub mod recovery;
 pub mod relay_move;
 pub mod restore;
 pub mod safety;
 pub mod silence;
+pub mod start_review;
 pub mod updates;

@@ -1,17 +1,22 @@
-//! Whole use cases: the doubts before, the work, and the outcome. The window and the command line
-//! only collect the input.
+//! Use cases: the only way in which the window and the command line change data.
 //!
 //! Both front ends take the same steps, and stop at the first error:
 //!
-//! 1. [`UseCase::preview`] refuses, or returns the doubts to show and the edits to write.
-//! 2. [`UseCase::run`] does the work that isn't an edit, such as writing files.
-//! 3. The front end commits the edits in one transaction, like those of any intent. So the window
-//!    can undo them.
+//! 1. [`Prepared::of`] refuses, or returns the doubts to show and the edits to write.
+//! 2. [`AppNode::work`](app_node::AppNode::work) does what isn't an edit, such as writing files.
+//! 3. [`AppNode::save`](app_node::AppNode::save) writes the edits in one transaction, which one
+//!    [undo] takes back.
 //! 4. [`UseCase::outcome`] returns the one value behind the window's message, the terminal's text
 //!    and the JSON.
 //!
-//! A use case without the second step implements [`EditCase`]. Those that make reports or mails are
-//! in `muster-report` and `muster-intake`.
+//! A use case without the second step implements [`EditCase`]. A plain intent needs neither trait:
+//! [`Prepared::of_intent`] makes it a use case. Those that make reports or emails are in
+//! `muster-report` and `muster-intake`.
+
+pub mod app_node;
+pub mod commands;
+mod prepared;
+pub mod undo;
 
 use std::{
     fmt::Debug,
@@ -33,12 +38,17 @@ use muster_sync::node::{
     command::CommandError,
     state::{NodeState, SyncedWorkspace},
 };
-use muster_system::local_time;
+use muster_system::{keychain::KeychainError, local_time};
 use serde::Serialize;
+use tokio::sync::watch;
 
-use crate::text::{
-    advice::{self, Advice},
-    i18n::tr,
+pub use self::prepared::{Prepared, Saved};
+use crate::{
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+    },
+    use_case::undo::UndoStep,
 };
 
 /// Something that a user asks for, with all of its input.
@@ -46,12 +56,17 @@ pub trait UseCase: Debug + Send + Sync + 'static {
     /// Result of [`Self::run`].
     type Done: Debug + Send + 'static;
     /// The part of the outcome that programs read.
-    type Facts: Debug + Serialize + Send + 'static;
+    type Facts: Debug + Send + 'static;
 
     /// Whether it happens in the chosen workspace. Joining and restoring bring their own.
     const NEEDS_WORKSPACE: bool = true;
     /// Whether it stores something in the data directory, so that a read-only one refuses it.
     const IS_CHANGE: bool = true;
+
+    /// Returns the workspace that it names, in place of the chosen one.
+    fn workspace(&self) -> Option<WorkspaceId> {
+        None
+    }
 
     /// Returns the doubts and the edits. It changes nothing and is cheap, so the window can call it
     /// in every frame.
@@ -81,7 +96,12 @@ pub trait UseCase: Debug + Send + Sync + 'static {
 /// A use case that only writes edits.
 pub trait EditCase: Debug + Send + Sync + 'static {
     /// See [`UseCase::Facts`].
-    type Facts: Debug + Serialize + Send + 'static;
+    type Facts: Debug + Send + 'static;
+
+    /// See [`UseCase::workspace`].
+    fn named_workspace(&self) -> Option<WorkspaceId> {
+        None
+    }
 
     /// See [`UseCase::preview`].
     fn prepare(&self, context: CaseContext<'_>) -> Result<Preview, CaseError>;
@@ -93,6 +113,10 @@ pub trait EditCase: Debug + Send + Sync + 'static {
 impl<C: EditCase> UseCase for C {
     type Done = ();
     type Facts = <C as EditCase>::Facts;
+
+    fn workspace(&self) -> Option<WorkspaceId> {
+        self.named_workspace()
+    }
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         self.prepare(context)
@@ -148,10 +172,14 @@ impl<'a> CaseContext<'a> {
         local_time::local_day(self.now)
     }
 
+    /// Returns the context for intents in the chosen workspace.
+    pub fn for_intents(self) -> Result<IntentContext<'a>, CaseError> {
+        Ok(IntentContext { workspace: self.seen()?, now: self.now, today: self.today() })
+    }
+
     /// Prepares an intent in the chosen workspace.
     pub fn prepare(self, intent: &dyn Intent) -> Result<Changeset, CaseError> {
-        let workspace = self.seen()?;
-        Ok(intent.prepare(&IntentContext { workspace, now: self.now, today: self.today() })?)
+        Ok(intent.prepare(&self.for_intents()?)?)
     }
 }
 
@@ -161,6 +189,28 @@ pub struct Preview {
     /// The edits, with their cautions.
     pub changeset: Changeset,
     pub doubts: Vec<Doubt>,
+}
+
+impl From<Changeset> for Preview {
+    fn from(changeset: Changeset) -> Self {
+        Self { changeset, doubts: Vec::new() }
+    }
+}
+
+/// The latest step of a long use case, as a sentence; empty before the first. Clones share it.
+#[derive(Debug, Clone, Default)]
+pub struct StepReport(watch::Sender<String>);
+
+impl StepReport {
+    /// Returns the latest step.
+    pub fn step(&self) -> String {
+        self.0.borrow().clone()
+    }
+
+    /// Replaces the latest step.
+    pub fn report(&self, step: String) {
+        self.0.send_replace(step);
+    }
 }
 
 /// Something that the user should know before going on, and that doesn't follow from the edits.
@@ -193,7 +243,7 @@ impl Doubt {
 pub struct Outcome<F> {
     #[serde(flatten)]
     pub facts: F,
-    /// One sentence, without its full stop.
+    /// One sentence, without its full stop; empty if there is nothing to say.
     #[serde(skip)]
     pub headline: String,
     /// Further sentences.
@@ -203,6 +253,12 @@ pub struct Outcome<F> {
     pub warnings: Vec<String>,
     #[serde(skip)]
     pub follow_up: Option<FollowUp>,
+    /// The step that undoes edits which the work itself has written.
+    #[serde(skip)]
+    pub undo: Option<UndoStep>,
+    /// The new recovery code, if the edits have replaced it. It has to be shown once.
+    #[serde(skip)]
+    pub recovery_code: Option<String>,
 }
 
 /// An action that the window offers with an outcome.
@@ -222,7 +278,14 @@ impl<F> Outcome<F> {
             details: Vec::new(),
             warnings: Vec::new(),
             follow_up: None,
+            undo: None,
+            recovery_code: None,
         }
+    }
+
+    /// Creates an outcome without a message.
+    pub fn silent(facts: F) -> Self {
+        Self::new(facts, "")
     }
 
     /// Returns the warnings and the details as one paragraph.
@@ -244,6 +307,8 @@ pub enum CaseError {
     Node(CommandError),
     /// The file at this path would be replaced, and the user hasn't allowed that.
     FileExists(PathBuf),
+    /// The keychain can't protect the key, which stays as it was.
+    Keychain(KeychainError),
     Other(Advice),
 }
 

@@ -17,12 +17,15 @@ mod team;
 
 use std::path::{Path, PathBuf};
 
-use muster_base::ids::{NodeId, WorkspaceId};
-use muster_core::text::{
-    advice::{self, Advice},
-    i18n::tr,
+use muster_base::ids::{EnvelopeId, NodeId, WorkspaceId};
+use muster_core::{
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+    },
+    use_case::{CaseContext, CaseError, Outcome, StepReport, UseCase},
 };
-use muster_sync::node::command::CommandError;
+use muster_sync::node::{NodeHandle, command::CommandError};
 
 pub use self::{
     colleagues::{Colleagues, DemoWindow},
@@ -98,21 +101,46 @@ pub async fn play_example(
     story_thread::play(dir, report_step).await
 }
 
-/// Runs the example, and leaves the facilitator's workspace in `data_dir`, for the window.
-/// Reports each step, and returns the workspace's id.
-///
-/// All devices run in a temporary folder, which is removed at the end. A running node finds the new
-/// workspace with `Refresh`.
-pub async fn create_example_workspace(
-    data_dir: &Path,
-    report_step: &mut dyn FnMut(&str),
-) -> Result<WorkspaceId, DemoError> {
-    device::create_folder(data_dir)?;
-    let temporary = tempfile::Builder::new()
-        .prefix(".example-")
-        .tempdir_in(data_dir)
-        .map_err(|err| device::folder_error(data_dir, &err))?;
-    let result = story_thread::play(temporary.path(), report_step).await?;
-    device::move_workspaces(&first_data_dir(temporary.path()), data_dir)?;
-    Ok(result.workspace)
+/// Runs the example, and leaves the facilitator's workspace in the data directory.
+#[derive(Debug)]
+pub struct CreateExample {
+    /// Receives the steps of the example's story.
+    pub steps: StepReport,
+}
+
+impl CreateExample {
+    /// All devices run in a temporary folder, which is removed at the end.
+    async fn play_into(&self, data_dir: &Path) -> Result<WorkspaceId, DemoError> {
+        device::create_folder(data_dir)?;
+        let temporary = tempfile::Builder::new()
+            .prefix(".example-")
+            .tempdir_in(data_dir)
+            .map_err(|err| device::folder_error(data_dir, &err))?;
+        let mut report_step = |step: &str| self.steps.report(step.trim().to_owned());
+        let result = story_thread::play(temporary.path(), &mut report_step).await?;
+        device::move_workspaces(&first_data_dir(temporary.path()), data_dir)?;
+        Ok(result.workspace)
+    }
+}
+
+impl UseCase for CreateExample {
+    type Done = WorkspaceId;
+    type Facts = WorkspaceId;
+
+    const NEEDS_WORKSPACE: bool = false;
+
+    async fn run(&self, node: &NodeHandle) -> Result<WorkspaceId, CaseError> {
+        let workspace = self.play_into(node.data_dir()).await.map_err(|err| err.advice())?;
+        node.refresh().await?;
+        Ok(workspace)
+    }
+
+    fn outcome(
+        &self,
+        _context: CaseContext<'_>,
+        id: WorkspaceId,
+        _saved: &[EnvelopeId],
+    ) -> Result<Outcome<WorkspaceId>, CaseError> {
+        Ok(Outcome::silent(id))
+    }
 }

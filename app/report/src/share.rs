@@ -279,6 +279,8 @@ impl UseCase for ShareReport {
                 .collect(),
             follow_up: self.file.clone().map(FollowUp::Open),
             facts,
+            undo: None,
+            recovery_code: None,
         })
     }
 }

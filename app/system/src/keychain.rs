@@ -4,7 +4,7 @@
 //! **Invariant:** no call waits without a time limit, and no key file is locked with a passphrase
 //! that the keychain can't return.
 
-use std::{path::Path, sync::mpsc, thread, time::Duration};
+use std::{sync::mpsc, thread, time::Duration};
 
 #[cfg(target_os = "macos")]
 use apple_native_keyring_store::keychain::Store;
@@ -50,23 +50,20 @@ pub enum KeychainError {
     Node(#[from] CommandError),
 }
 
-/// Protects the key file of `workspace` in `data_dir` with a passphrase in the keychain. On error
+/// Protects the key file of `workspace` with a passphrase in the keychain. On error
 /// the file is unchanged. Blocks while the keychain waits for the user.
 ///
 /// Only success counts as [`KeyProtection`](node::state::SafetyStep::KeyProtection), so the next
 /// start tries again.
-pub async fn protect(
-    node: &NodeHandle,
-    data_dir: &Path,
-    workspace: WorkspaceId,
-) -> Result<(), KeychainError> {
+pub async fn protect(node: &NodeHandle, workspace: WorkspaceId) -> Result<(), KeychainError> {
     if installation::portable_data_dir().is_some() {
         let reason = "in portable mode Muster leaves nothing on this machine";
         return Err(KeychainError::Unavailable(reason.to_owned()));
     }
     // Without the lock, two processes could each store a passphrase, and the file could get the
     // overwritten one.
-    let lock = FileLock::try_take(&node::workspace_folder(data_dir, workspace).join(LOCK_FILE));
+    let lock =
+        FileLock::try_take(&node::workspace_folder(node.data_dir(), workspace).join(LOCK_FILE));
     let busy = || KeychainError::Unavailable("another Muster program is using it".to_owned());
     let _lock = lock.map_err(CommandError::from)?.ok_or_else(busy)?;
     // A stored passphrase is never replaced: another data folder with this workspace may depend on

@@ -371,7 +371,7 @@ fn record_answer(
 ) {
     let AnswerPlace { workspace, review, question, guest } = place;
     let source = guest.map(|it| GuestSource::suggested(it, local_time::local_day(cx.now)));
-    cx.commit_in(workspace, &RecordAnswers { review, source, answers: vec![(question, answer)] });
+    cx.apply_in(workspace, &RecordAnswers { review, source, answers: vec![(question, answer)] });
 }
 
 /// Saves the typed note of a question that has no answer.
@@ -379,7 +379,7 @@ fn save_note(cx: &mut PageContext<'_, AnswerPageState>, place: &AnswerPlace, now
     let Some(text) = cx.page_state.take_changed_note(cx.node_state, place) else { return };
     let AnswerPlace { workspace, review, question, guest } = place.clone();
     cx.page_state.sent_at = now;
-    cx.commit_in(workspace, &WriteNote { review, guest, question, text });
+    cx.apply_in(workspace, &WriteNote { review, guest, question, text });
 }
 
 /// Saves typed input for which `is_due` returns true, if it is valid. Waits while a file is being

@@ -89,7 +89,9 @@ pub struct App {
     holds_keys: bool,
     /// Whether a frame was drawn since the last input.
     is_drawn: bool,
-    pending: replies::PendingRequests,
+    pending: replies::PendingChanges,
+    /// Tasks of which only a failure is shown.
+    unattended: Vec<Task<()>>,
     stored_texts: unsaved::StoredTexts,
     close_guard: CloseGuard,
     background: Option<background::Background>,
@@ -162,7 +164,8 @@ impl App {
             input: InputQueue::default(),
             holds_keys: false,
             is_drawn: false,
-            pending: replies::PendingRequests::default(),
+            pending: replies::PendingChanges::default(),
+            unattended: Vec::new(),
             stored_texts: unsaved::StoredTexts::new(),
             close_guard: CloseGuard::default(),
             background: None,
@@ -251,7 +254,7 @@ impl App {
     pub fn receive(&mut self, ctx: &egui::Context, input: &mut egui::RawInput) {
         if std::mem::take(&mut self.is_drawn) {
             let will_change_view = self.page_state.answer.has_requested_field()
-                || self.effects.iter().any(|it| !matches!(it, Effect::Commit(_)));
+                || self.effects.iter().any(|it| !matches!(it, Effect::Save(..)));
             // Keys are never held back for two frames in a row. Otherwise a page that pushes an
             // effect in every frame would never get any.
             self.holds_keys = will_change_view && !self.holds_keys;

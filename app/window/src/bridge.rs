@@ -5,7 +5,6 @@
 
 mod call;
 pub mod requests;
-pub mod safety;
 
 use std::{
     collections::BTreeMap,
@@ -17,16 +16,18 @@ use std::{
 };
 
 use muster_base::{ids::WorkspaceId, time::Timestamp};
-use muster_core::text::{advice::Advice, i18n::tr};
+use muster_core::{
+    text::{advice::Advice, i18n::tr},
+    use_case::app_node::AppNode,
+};
 use muster_sync::node::{
-    self, NodeHandle, clock,
+    clock,
     command::{CommandError, NodeOptions},
     state::{NodeEvent, NodeState},
 };
-use muster_system::keychain;
 use tokio::sync::{broadcast, mpsc, watch};
 
-pub use self::call::{AnyCall, Call, Delivery, Request, RequestContext, RunningCall};
+pub use self::call::{AnyCall, Call, Delivery, Request, RunningCall};
 
 /// Interface between the window and a node. The real one is [`NodeThread`]; tests bring their own.
 pub trait NodeBridge {
@@ -106,7 +107,6 @@ impl NodeThread {
         let (unsaved_texts, latest_texts) = watch::channel(LatestTexts::new());
         let (start_sender, start_receiver) = std::sync::mpsc::sync_channel(1);
         let wake: WakeWindow = Arc::new(wake);
-        let data_dir = options.data_dir.clone();
         let has_asked_keychain = Arc::new(AtomicBool::new(false));
         let keychain_flag = Arc::clone(&has_asked_keychain);
         let offset = clock::thread_offset();
@@ -124,7 +124,7 @@ impl NodeThread {
                     Ok(it) => it,
                     Err(err) => return report_start(&start_sender, Err(BridgeError::Thread(err))),
                 };
-                let handle = match runtime.block_on(node::open_node(options)) {
+                let handle = match runtime.block_on(AppNode::start_in_background(options)) {
                     Ok(it) => it,
                     Err(err) => return report_start(&start_sender, Err(BridgeError::Node(err))),
                 };
@@ -132,12 +132,11 @@ impl NodeThread {
                 let node = handle.clone();
                 let wake_again = Arc::clone(&wake);
                 runtime.spawn_blocking(move || {
-                    tokio::runtime::Handle::current().block_on(keychain::open_locked(&node));
+                    tokio::runtime::Handle::current().block_on(node.unlock_from_keychain());
                     keychain_flag.store(true, Ordering::Release);
                     wake_again();
                 });
-                let context = RequestContext { node: handle, data_dir, wake };
-                let handler = RequestHandler { context, reply_sender };
+                let handler = RequestHandler { node: handle, wake, reply_sender };
                 runtime.block_on(serve_requests(handler, call_receiver, latest_texts));
             })
             .map_err(BridgeError::Thread)?;
@@ -181,7 +180,7 @@ async fn serve_requests(
     mut calls: mpsc::Receiver<Box<dyn AnyCall>>,
     unsaved_texts: watch::Receiver<LatestTexts>,
 ) {
-    let RequestContext { node: handle, wake, .. } = handler.context.clone();
+    let RequestHandler { node: handle, wake, .. } = handler.clone();
     let mut tasks = tokio::task::JoinSet::new();
     let (change_sender, mut changes) = mpsc::channel(QUEUE_LENGTH);
     let change_handler = handler.clone();
@@ -224,7 +223,7 @@ async fn serve_requests(
 
 /// Writes unsaved texts until the window is closed. Only the latest text of each workspace is
 /// written.
-async fn store_unsaved_texts(handle: NodeHandle, mut unsaved_texts: watch::Receiver<LatestTexts>) {
+async fn store_unsaved_texts(handle: AppNode, mut unsaved_texts: watch::Receiver<LatestTexts>) {
     let mut stored = LatestTexts::new();
     while unsaved_texts.changed().await.is_ok() {
         let latest = unsaved_texts.borrow_and_update().clone();
@@ -246,15 +245,16 @@ async fn store_unsaved_texts(handle: NodeHandle, mut unsaved_texts: watch::Recei
 /// Handles requests of the window and sends the replies.
 #[derive(Clone)]
 struct RequestHandler {
-    context: RequestContext,
+    node: AppNode,
+    wake: WakeWindow,
     reply_sender: mpsc::Sender<Delivery>,
 }
 
 impl RequestHandler {
     async fn run(self, call: Box<dyn AnyCall>) {
-        let delivery = call.run(self.context.clone()).await;
+        let delivery = call.run(self.node).await;
         if self.reply_sender.send(delivery).await.is_ok() {
-            (self.context.wake)();
+            (self.wake)();
         }
     }
 }
@@ -347,8 +347,10 @@ mod tests {
         time::Duration,
     };
 
+    use muster_core::setup::create::CreateWorkspace;
+
     use super::{
-        requests::{CreateWorkspace, Verify},
+        requests::{Run, Verify},
         *,
     };
     use crate::task::Task;
@@ -402,7 +404,10 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let (mut node, woken) = start_node(dir.path());
         let [name, me, device] = ["Northwind", "Mara", "Laptop"].map(str::to_owned);
-        let task = send(&mut node, CreateWorkspace { name, me, device });
+        let task = send(
+            &mut node,
+            Run(Arc::new(CreateWorkspace { name, me, device, first_review: None })),
+        );
         let (created, node_state) = wait_for_reply(&mut node, &woken, task);
         assert_eq!(node_state.workspaces[&created.unwrap()].workspace.name, "Northwind");
     }
@@ -426,7 +431,7 @@ mod tests {
             panic!("a test stops the node")
         }
 
-        fn run(self: Box<Self>, _: RequestContext) -> RunningCall {
+        fn run(self: Box<Self>, _: AppNode) -> RunningCall {
             Box::pin(std::future::pending())
         }
 

@@ -9,14 +9,17 @@ pub mod screen;
 use std::path::PathBuf;
 
 use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
-use muster_core::{navigation::screen::Screen, text::i18n::tr};
-use muster_model::intent::Changeset;
+use muster_core::{
+    navigation::screen::Screen,
+    text::i18n::tr,
+    use_case::{
+        Prepared,
+        undo::{UndoDirection, UndoStep},
+    },
+};
 use muster_sync::{
     format::{address::NetworkMode, direct_sync::Consent},
-    node::{
-        command::{AttachedFile, Committed},
-        state::NodeState,
-    },
+    node::{command::Committed, state::NodeState},
 };
 
 use crate::{
@@ -26,7 +29,6 @@ use crate::{
         WindowState,
         settings::{MAX_TEXT_PERCENT, MIN_TEXT_PERCENT, SettingChange},
         toasts::ToastKind,
-        undo::{UndoDirection, UndoStep},
     },
     task::{Responder, Task},
     theme::{
@@ -40,14 +42,8 @@ pub use keys::{KeyShortcut, ShortcutKey};
 /// An action that the user requested with a click, a key or the palette.
 #[derive(Debug)]
 pub enum Effect {
-    /// Writes a changeset to the workspace shown.
-    Commit(Changeset),
-    /// Writes a changeset to the workspace shown, and hands the result to the page.
-    CommitAndRespond(Changeset, Responder<Committed>),
-    /// Writes a changeset to a workspace that needn't be the one shown. The user can't undo it.
-    CommitIn(WorkspaceId, Changeset),
-    /// Attaches a file to an answer.
-    Attach(WorkspaceId, AttachedFile),
+    /// Writes the edits of a running use case.
+    Save(Prepared, Responder<Committed>),
     /// Sends a request to the node. The page keeps its task.
     Call(Box<dyn AnyCall>),
     /// Shows a message if the task fails.
@@ -76,7 +72,7 @@ pub enum Effect {
     /// Shows a headline and a sentence about the change before it, with a button that undoes the
     /// change.
     ShowUndoable(String, String),
-    /// Lets Undo take back a change that was saved by a request of its own.
+    /// Lets Undo take back a change that was saved by the work of a use case.
     RecordUndo(UndoStep),
     /// Shows a message with a headline and a remedy about the file that was saved at this path, and
     /// offers to open it.
@@ -99,15 +95,7 @@ impl Effect {
     /// Returns whether the effect is still performed when the window closes, because it may store
     /// something.
     pub fn is_saved_before_closing(&self) -> bool {
-        matches!(
-            self,
-            Self::Commit(_)
-                | Self::CommitAndRespond(..)
-                | Self::CommitIn(..)
-                | Self::Attach(..)
-                | Self::Call(_)
-                | Self::ChangeSetting(_)
-        )
+        matches!(self, Self::Save(..) | Self::Call(_) | Self::ChangeSetting(_))
     }
 }
 

@@ -17,15 +17,12 @@ use muster_core::{
     result::overview::SiteSummary,
     setup::{example, recovery::Recovery},
     text::{i18n::tr, labels, refusal},
+    use_case::commands::{RemoveWorkspace, Unlock, UnlockFromKeychain},
 };
 use muster_sync::format::bundle::Passphrase;
 use muster_system::{background::BackgroundState, local_time};
 
 use crate::{
-    bridge::{
-        requests::{RemoveWorkspace, Unlock},
-        safety::UnlockFromKeychain,
-    },
     command::Effect,
     page::{PageContext, memo::PageMemo, recovery_code::CodeDialog},
     route::Route,
@@ -158,7 +155,7 @@ fn draw_keychain_workspace(
     let headline = tr!("safety-keychain-locked");
     let remedy = tr!("safety-keychain-locked-remedy");
     if feedback::error_card(ui, headline, remedy, Some(tr!("people-folder-retry"))) {
-        cx.send(UnlockFromKeychain);
+        cx.run(UnlockFromKeychain {});
     }
     ui.horizontal_wrapped(|ui| {
         if Button::secondary(tr!("safety-keychain-enter")).icon(icon::KEY_ROUND).ui(ui).clicked() {
@@ -188,7 +185,7 @@ fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>, home: &H
     });
     match result {
         DialogResult::With(true) => {
-            cx.send(Unlock { workspace: id, passphrase: Passphrase::new(&passphrase) });
+            cx.run(Unlock { workspace: id, passphrase: Passphrase::new(&passphrase) });
             // If the passphrase was wrong, the user can type it again.
             cx.page_state.unlocking = Some((id, String::new()));
         }
@@ -237,7 +234,7 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) {
         dialog::choice(ui, Button::secondary(tr!("widgets-cancel")), remove)
     });
     if result == DialogResult::With(true) {
-        cx.send(RemoveWorkspace { workspace: id });
+        cx.run(RemoveWorkspace { workspace: id });
     }
     if result != DialogResult::Open {
         cx.page_state.removing = None;

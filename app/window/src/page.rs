@@ -8,8 +8,8 @@
 //!   the frame.
 //! - A page imports no other page. It opens their dialogs with a [`Route`]. If it shows a section
 //!   of another page, the shell passes in the function that draws it.
-//! - A page that needs a reply of the node keeps the [`Task`] from [`PageContext::call`] in its
-//!   page state.
+//! - A page changes data only by running a [use case](use_case).
+//! - A page that needs a reply keeps its [`Task`] in the page state.
 //! - `why_not` is the reason why a control is disabled; `None` enables the control.
 
 pub mod answer_check;
@@ -39,26 +39,21 @@ pub mod use_case;
 
 use std::{mem::swap, sync::Arc};
 
-use muster_base::{
-    ids::{NodeId, WorkspaceId},
-    time::Timestamp,
-};
+use muster_base::{ids::NodeId, time::Timestamp};
 use muster_core::{
     navigation::screen::Screen,
-    text::{advice::Advice, i18n::tr, refusal},
+    text::{advice::Advice, refusal},
 };
 use muster_model::{
     content::action::ActionPlan,
-    intent::{Changeset, Intent, IntentContext},
     rights::Permission,
     snapshot::{Review, Workspace},
 };
 use muster_scoring::framework::Framework;
 use muster_sync::node::{
-    command::{CommandError, Committed},
+    command::CommandError,
     state::{NodeState, SyncedWorkspace},
 };
-use muster_system::local_time;
 
 use crate::{
     bridge::{Call, Request},
@@ -249,87 +244,11 @@ impl<'a, D> PageContext<'a, D> {
         self.read_only().map(str::to_owned).or(refused)
     }
 
-    /// Prepares an intent in the workspace shown. The error is the reason for a disabled control.
-    pub fn prepare(&self, intent: &dyn Intent) -> Result<Changeset, String> {
-        if let Some(reason) = self.read_only() {
-            return Err(reason.to_owned());
-        }
-        let workspace = self.workspace().ok_or(tr!("command-why-workspace-first"))?;
-        self.prepare_in(workspace, intent)
-    }
-
-    /// Prepares an intent in `workspace`, which needn't be the one shown.
-    pub fn prepare_in(
-        &self,
-        workspace: &Workspace,
-        intent: &dyn Intent,
-    ) -> Result<Changeset, String> {
-        intent.prepare(&self.intent_context(workspace)).map_err(|it| refusal::headline(&it))
-    }
-
-    /// Returns the context for preparing an intent in `workspace` now.
-    pub fn intent_context<'w>(&self, workspace: &'w Workspace) -> IntentContext<'w> {
-        IntentContext { workspace, now: self.now, today: local_time::local_day(self.now) }
-    }
-
-    /// Carries out an intent in the workspace shown. A refusal is shown as a message; cautions open
-    /// a dialog first.
-    pub fn commit(&mut self, intent: &dyn Intent) {
-        match self.prepare(intent) {
-            Ok(changeset) if changeset.cautions().is_empty() => self.commit_confirmed(changeset),
-            Ok(changeset) => self.shared.cautions.0 = Some(changeset),
-            Err(reason) => self.show_warning(tr!("shell-no-change"), &reason),
-        }
-    }
-
-    /// Carries out an intent as [`Self::commit`] does, and offers to undo it in a message that says
-    /// `done`.
-    pub fn commit_undoable(&mut self, intent: &dyn Intent, done: &str) {
-        self.commit(intent);
-        if self.prepare(intent).is_ok_and(|it| !it.is_empty() && it.cautions().is_empty()) {
-            self.push_effect(Effect::ShowUndoable(done.to_owned(), String::new()));
-        }
-    }
-
-    /// Carries out an intent without cautions in a workspace that needn't be shown any more.
-    pub fn commit_in(&mut self, id: WorkspaceId, intent: &dyn Intent) {
-        if self.state.workspace == Some(id) {
-            return self.commit(intent);
-        }
-        let Some(synced) = self.node_state.workspaces.get(&id) else { return };
-        match intent.prepare(&self.intent_context(&synced.workspace)) {
-            Ok(changeset) => self.push_effect(Effect::CommitIn(id, changeset)),
-            Err(refusal) => self.show_error(&refusal.into()),
-        }
-    }
-
-    /// Writes a changeset whose cautions the page has shown.
-    pub fn commit_confirmed(&mut self, changeset: Changeset) {
-        if !changeset.is_empty() {
-            self.push_effect(Effect::Commit(changeset));
-        }
-    }
-
-    /// Writes a changeset whose cautions the page has shown, for a page that waits until it is on
-    /// disk. The page shows a failure; if it has dropped the task, a message does.
-    #[must_use]
-    pub fn commit_task(&mut self, changeset: Changeset) -> Task<Committed> {
-        let (task, responder) = Task::start();
-        self.push_effect(Effect::CommitAndRespond(changeset, responder));
-        task
-    }
-
-    /// Sends a request to the node after this frame.
+    /// Asks the node to read or to sync, after this frame.
     #[must_use]
     pub fn call<R: Request>(&mut self, request: R) -> Task<R::Reply> {
         let (call, task) = Call::start(request);
         self.push_effect(Effect::Call(call));
         task
-    }
-
-    /// Sends a request to the node after this frame. Only a failure is shown, as a message.
-    pub fn send(&mut self, request: impl Request<Reply = ()>) {
-        let task = self.call(request);
-        self.push_effect(Effect::ReportFailure(task));
     }
 }

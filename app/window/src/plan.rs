@@ -147,7 +147,7 @@ pub fn add_action(cx: &mut PageContext<'_, PageState>, origin: ActionOrigin) {
             ActionEntry::Origin(Some(origin)),
         ];
         match AddAction::new(rows.view, entries) {
-            Ok(case) => drop(rows.cx.run(case)),
+            Ok(case) => rows.cx.run(case),
             Err(err) => rows.cx.show_failure(case_advice(err)),
         }
     });

@@ -233,7 +233,7 @@ fn draw_missed_news(ui: &mut Ui, cx: &mut ShellContext<'_>) {
             .show(ui, |ui| feedback::notice(ui, &sentence, Some(tr!("delivery-late-work-use"))))
             .inner
         {
-            cx.commit(&intent);
+            cx.apply(&intent);
         }
     } else if cx.state.screen.needs_workspace()
         && let Some(sentence) = (Silence { workspace, sync, now: cx.now }).describe_outdated(review)

@@ -7,7 +7,6 @@ pub mod relay;
 pub mod settings;
 pub mod sync_status;
 pub mod toasts;
-pub mod undo;
 
 use std::{path::PathBuf, sync::Arc};
 
@@ -20,6 +19,7 @@ use muster_core::{
     next_step::{self, Situation},
     setup::{example, library},
     text::i18n::{Locale, SystemLocale},
+    use_case::undo::UndoHistory,
 };
 use muster_demo::{Colleagues, DemoWindow};
 use muster_model::snapshot::{Review, Workspace};
@@ -34,7 +34,7 @@ use muster_sync::{
 };
 use muster_system::{background::BackgroundState, data_location::DataLocation};
 
-use crate::state::{settings::WindowSettings, toasts::ToastList, undo::UndoHistory};
+use crate::state::{settings::WindowSettings, toasts::ToastList};
 
 /// Overlay above the page.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

@@ -14,6 +14,7 @@ use std::{
 };
 
 use muster_core::{
+    setup::safety::describe_keychain_failure,
     text::{
         advice::{self, Advice},
         i18n::tr,
@@ -193,6 +194,9 @@ pub fn case_advice(err: CaseError) -> Advice {
             ),
             "",
         ),
+        CaseError::Keychain(err) => {
+            Advice::new(describe_keychain_failure(&err), tr!("safety-no-keychain-remedy"))
+        }
         CaseError::Other(advice) => advice,
     }
 }

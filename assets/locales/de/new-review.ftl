@@ -97,3 +97,4 @@ new-review-part-cadence = wiederkehrende Aufgaben
 new-review-part-baselines = Fragenauswahl
 new-review-start = Empfohlen
 new-review-all-questions = Alle Fragen
+new-review-replaces = Er ersetzt den ersten Durchgang nach „{ $framework }“, der leer war.

@@ -146,3 +146,4 @@ results-summary-placeholder = Eigene Zusammenfassung ergänzen…
 results-finish-recovered = Jetzt ausreichend eingestuft. Als behoben markieren:
 results-summary-changed = Inzwischen wurde diese Zusammenfassung gespeichert
 results-findings-as-signed = Feststellungen, wie am { $day } freigegeben
+results-finish-rival-edits = Zwei Geräte haben dieselbe Stelle im Plan geändert, und nur eine Fassung wird unterschrieben

@@ -144,8 +144,6 @@ state-undo-field-status = der Status einer Maßnahme
 
 state-busy = Muster ist ausgelastet
 state-busy-remedy = Versuchen Sie es gleich noch einmal; nichts wurde geändert
-state-example-not-made = Das Beispiel wurde nicht angelegt
-state-start-again = Starten Sie Muster neu
 
 state-folder-moved = geteilter Ordner verlegt
 state-backup-emptied = Sicherung war unvollständig

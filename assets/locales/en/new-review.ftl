@@ -98,3 +98,4 @@ new-review-part-cadence = recurring activities
 new-review-part-baselines = baselines
 new-review-start = Recommended
 new-review-all-questions = All questions
+new-review-replaces = It replaces the first review, of “{ $framework }”, which was empty.

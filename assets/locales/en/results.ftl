@@ -143,3 +143,4 @@ results-summary-placeholder = Add your own summary…
 results-finish-recovered = Rated well enough now. Mark as fixed:
 results-summary-changed = Meanwhile, a colleague saved this summary
 results-findings-as-signed = Findings as signed on { $day }
+results-finish-rival-edits = Two devices have changed the same part of the plan, and only one version is signed

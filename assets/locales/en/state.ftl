@@ -144,8 +144,6 @@ state-undo-field-status = the status of an action
 
 state-busy = Muster is busy
 state-busy-remedy = Try again in a moment; nothing was changed
-state-example-not-made = The example was not created
-state-start-again = Restart Muster
 
 state-folder-moved = shared folder has moved
 state-backup-emptied = backup had lost files

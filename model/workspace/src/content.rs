@@ -3,6 +3,7 @@
 
 pub mod action;
 pub mod agreement;
+pub mod attachment;
 pub mod check;
 pub mod edit;
 pub mod finding;

@@ -1,10 +1,9 @@
-//! Intents: the use cases that change a workspace. Each stands in the module of its subject, such
-//! as [`review`](crate::review) or [`people`](crate::people).
+//! Intents: the rules for changing a workspace. Each stands in the module of its subject, such as
+//! [`review`](crate::review) or [`people`](crate::people).
 //!
 //! An intent holds what the user asked for. [`Intent::prepare`] turns it into the edits to write,
 //! with cautions that the user has to accept, or into a [`Refusal`]. Defaults are here too, as
-//! `suggested` constructors. The window and the command line only build intents and show the
-//! outcome, so they can't behave differently.
+//! `suggested` constructors.
 //!
 //! Each intent checks the user's rights first, then the input, and then collects cautions.
 //!
@@ -32,7 +31,7 @@ use muster_scoring::{
 
 pub use self::{caution::Caution, team::usual_due_date};
 use crate::{
-    content::{action::ActionPlan, check::CheckFile, edit::Edit},
+    content::{action::ActionPlan, attachment::AttachFile, check::CheckFile, edit::Edit},
     rights::refusal::Refusal,
     snapshot::Workspace,
 };
@@ -48,7 +47,7 @@ pub struct IntentContext<'a> {
     pub today: Date,
 }
 
-/// A use case that changes a workspace.
+/// A change to a workspace that the user asks for.
 pub trait Intent {
     /// Returns the edits that carry out the intent.
     ///
@@ -74,6 +73,21 @@ impl<I: Intent> Intent for Vec<I> {
     }
 }
 
+/// Lets a form leave a field unchanged.
+impl<I: Intent> Intent for Option<I> {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        self.as_ref().map_or(Ok(Changeset::default()), |it| it.prepare(context))
+    }
+}
+
+/// Two intents are carried out together or not at all.
+impl<A: Intent, B: Intent> Intent for (A, B) {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let (first, second) = self;
+        Ok(first.prepare(context)?.then(second.prepare(context)?))
+    }
+}
+
 /// Lets a list hold intents of different kinds.
 impl Intent for Box<dyn Intent> {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
@@ -91,6 +105,8 @@ pub struct Changeset {
     cautions: Vec<Caution>,
     /// Files to store first, each with the check among `edits` that gets it.
     files: Vec<(CheckId, CheckFile)>,
+    /// Files to store first, and to add to answers.
+    attachments: Vec<AttachFile>,
     /// The plan that the user saw, if the edits sign it.
     expected_plan: Option<(AssessmentId, Option<Arc<ActionPlan>>)>,
 }
@@ -151,10 +167,20 @@ impl Changeset {
 
     /// Returns whether the edits need more than to be written: files, or a look at the plan.
     pub fn needs_snapshot(&self) -> bool {
-        !self.files.is_empty() || self.expected_plan.is_some()
+        self.has_files() || self.expected_plan.is_some()
     }
 
-    /// Takes the files that have to be stored before the edits are written.
+    /// Returns whether files are stored with the edits.
+    pub fn has_files(&self) -> bool {
+        !self.files.is_empty() || !self.attachments.is_empty()
+    }
+
+    /// Takes the files for answers. They have to be stored before the edits are written.
+    pub fn take_attachments(&mut self) -> Vec<AttachFile> {
+        std::mem::take(&mut self.attachments)
+    }
+
+    /// Takes the files for checks. They have to be stored before the edits are written.
     pub fn take_files(&mut self) -> Vec<(CheckId, CheckFile)> {
         std::mem::take(&mut self.files)
     }
@@ -174,6 +200,7 @@ impl Changeset {
         self.edits.extend(next.edits);
         self.edits.extend(implied);
         self.files.extend(next.files);
+        self.attachments.extend(next.attachments);
         self.expected_plan = self.expected_plan.or(next.expected_plan);
         self.with_cautions(next.cautions)
     }
@@ -200,7 +227,13 @@ impl Changeset {
 
     /// Returns whether there is nothing to change.
     pub fn is_empty(&self) -> bool {
-        self.edits.is_empty()
+        self.edits.is_empty() && !self.has_files()
+    }
+}
+
+impl From<AttachFile> for Changeset {
+    fn from(file: AttachFile) -> Self {
+        Self { attachments: vec![file], ..Self::default() }
     }
 }
 

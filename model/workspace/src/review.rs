@@ -44,5 +44,5 @@ pub use self::{
     rename::{Corrections, Rename},
     set_due::SetDue,
     sign_off::{AskToSign, SignOff},
-    submit_answers::SubmitAnswers,
+    submit_answers::{SubmitAfterSaving, SubmitAnswers},
 };

@@ -39,6 +39,7 @@ pub mod views;
 mod visibility;
 pub mod visible;
 pub mod warning;
+mod work;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

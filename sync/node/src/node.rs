@@ -87,9 +87,11 @@ fn spawn_node(options: NodeOptions, loading: Loading) -> Result<NodeHandle, Comm
     let (requests, request_receiver) = mpsc::channel(64);
     let (state_sender, node_state) = watch::channel(Arc::new(NodeState::default()));
     let (events, _) = broadcast::channel(256);
+    let data_dir = options.data_dir.as_path().into();
     let actor = NodeActor::open(options, loading, state_sender, events.clone())?;
     drop(tokio::spawn(actor.run(request_receiver)));
-    let handle = NodeHandle { requests, node_state, events, folder_turns: FolderTurns::new() };
+    let handle =
+        NodeHandle { requests, node_state, events, folder_turns: FolderTurns::new(), data_dir };
     drop(tokio::spawn(folder_turns::take_turns(&handle)));
     Ok(handle)
 }

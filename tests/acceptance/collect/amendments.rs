@@ -105,7 +105,12 @@ fn a_signature_that_did_not_know_of_an_acceptance_keeps_its_result() {
     );
     world.sync_all();
     let fingerprint = world.snapshot("cleo").reviews[&review].fingerprint.clone();
-    let signature = Edit::Finish { review, fingerprint: fingerprint.clone(), note: String::new() };
+    let signature = Edit::Finish {
+        review,
+        fingerprint: fingerprint.clone(),
+        note: String::new(),
+        author: None,
+    };
     world.edit("cleo", signature).unwrap();
     world.edit("ana", Edit::AcceptLate { review, member: ben }).unwrap();
     assert_ne!(world.snapshot("ana").reviews[&review].fingerprint, fingerprint);

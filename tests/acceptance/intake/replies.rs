@@ -7,7 +7,7 @@ use std::{fs, path::Path};
 
 use muster_sync::node::clock;
 
-use muster_intake::response::{IntakeContext, preview::IntakePreview};
+use muster_intake::response::{IntakeContext, preview::IntakePreview, record::RecordReplies};
 
 use crate::support::{devices::Device, in_process::only_workspace};
 
@@ -327,12 +327,7 @@ fn the_original_of_a_reply_is_attached_on_request_and_only_once() {
     for changes in [2, 0] {
         let preview = preview_reply(&ana, &mail);
         assert_eq!(preview.count_changes(), changes);
-        ana.commit(&preview.intent());
-        ana.with_node(async |node| {
-            for original in preview.originals() {
-                node.attach(only_workspace(node).workspace.id, original).await.unwrap();
-            }
-        });
+        ana.run_case(&RecordReplies { answers: preview, attaches_originals: true }).unwrap();
     }
     let answer = ana.ok(&["answer", "S1", "--for", "Ben"]);
     assert!(answer.contains("reply.eml") && answer.contains("mail, recorded by"), "{answer}");

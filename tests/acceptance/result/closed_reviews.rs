@@ -54,7 +54,7 @@ fn a_review_signed_in_june_and_closed_in_december_is_the_same_on_all_devices() {
         let signed = world.snapshot("ana").reviews[&review].clone();
 
         world.set_clock_ahead("ana", HALF_A_YEAR);
-        world.edit("ana", Edit::Finish { review, fingerprint, note }).unwrap();
+        world.edit("ana", Edit::Finish { review, fingerprint, note, author: None }).unwrap();
         world.sync_all();
         for name in ["ana", "ben"] {
             let snapshot = world.snapshot(name);

@@ -246,7 +246,7 @@ fn full_review() -> SampleReview {
     sample.edit(FOUNDER, asked);
     let fingerprint = sample.snapshot(FOUNDER).reviews[&sample.review].fingerprint.clone();
     let note = "seen on the jetty".to_owned();
-    sample.edit(FOUNDER, Edit::Finish { review: sample.review, fingerprint, note });
+    sample.edit(FOUNDER, Edit::Finish { review: sample.review, fingerprint, note, author: None });
     sample.edit(
         FOUNDER,
         Edit::Invite {

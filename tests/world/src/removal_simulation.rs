@@ -242,7 +242,10 @@ impl<'a> Story<'a> {
             .reviews
             .get(&current.id)
             .map_or_default(|it| it.fingerprint.clone());
-        self.attempt(name, Edit::Finish { review: current.id, fingerprint, note: String::new() });
+        self.attempt(
+            name,
+            Edit::Finish { review: current.id, fingerprint, note: String::new(), author: None },
+        );
     }
 
     fn play_honestly(&mut self) {

@@ -88,17 +88,16 @@ pub(super) async fn run(
     workspace.may(Permission::Agree(review))?;
     let question = find::question(&context.framework, &args.question)?;
     let name = labels::short_name(question);
-    let (agreed, committed) = if args.clear {
+    let (agreed, outcome) = if args.clear {
         let withdraw = WithdrawAgreement { review, question: question.id.clone() };
-        (None, session.commit(workspace, &withdraw, UserConsent::Missing).await?)
+        (None, session.apply(&withdraw, UserConsent::Missing).await?)
     } else {
         let agree = intent(&args, &context, question)?;
-        let committed = session.commit(workspace, &agree, UserConsent::Missing).await?;
-        (Some(agree.agreement(&context.review)), committed)
+        let outcome = session.apply(&agree, UserConsent::Missing).await?;
+        (Some(agree.agreement(&context.review)), outcome)
     };
-    let saved = committed.envelopes;
     match &agreed {
-        None if saved.is_empty() => {
+        None if !outcome.facts.is_change => {
             out.line(format!("{name}: nothing is agreed on, so nothing changed"))?;
         }
         None => out.line(format!("{name}: the agreed answer was withdrawn"))?,
@@ -147,14 +146,10 @@ fn intent(args: &Args, context: &ReviewContext, question: &Node) -> Result<Agree
         (None, Some(reason)) => Some(AnswerValue::NotApplicable { reason: reason.clone() }),
         (None, None) => None,
     };
-    let standing = context.review.standing_level(&question.id);
-    let reason = match &args.reason {
-        Some(reason) => reason,
-        None if standing.is_some() && value.as_ref().and_then(AnswerValue::option) == standing => {
-            context.review.standing_reason(&question.id)
-        }
-        None => "",
-    };
+    let reason = args
+        .reason
+        .as_deref()
+        .unwrap_or(context.review.suggested_reason(&question.id, value.as_ref()));
     let dissent = args.dissent.iter().map(|it| parse_dissent(context, it));
     Ok(Agree {
         review: context.review.id,

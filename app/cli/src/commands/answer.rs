@@ -10,7 +10,7 @@ use muster_base::{ids::MemberId, time::Date};
 use muster_core::text::{labels, unfinished};
 use muster_formats::answers::sheet::{number_in_words, parse_number_answer};
 use muster_model::{
-    intent::check_answer,
+    content::attachment::AttachFile,
     review::{AddEvidence, RecordAnswers, WithdrawFreeText, WriteNote, answer_patch::AnswerPatch},
     rights::refusal::Refusal,
     snapshot::last_answers::LastAnswerStatus,
@@ -22,7 +22,6 @@ use muster_scoring::{
     },
     framework::{Framework, Node, OpenAnswerKind},
 };
-use muster_sync::node::command::AttachedFile;
 use muster_system::local_time;
 use serde_json::json;
 
@@ -139,11 +138,11 @@ async fn save(
     if stored.is_none() && !args.changes_answer() {
         let text = args.note.as_deref().unwrap_or_default().trim().to_owned();
         let note = WriteNote { review, guest, question: question.id.clone(), text };
-        return session.commit(workspace, &note, UserConsent::Missing).await.map(drop);
+        return session.apply(&note, UserConsent::Missing).await.map(drop);
     }
     if args.clear {
         let record = context.record(vec![(question.id.clone(), None)]);
-        return session.commit(workspace, &record, UserConsent::Missing).await.map(drop);
+        return session.apply(&record, UserConsent::Missing).await.map(drop);
     }
     let mut answer = args.new_answer(context, question)?;
     let adds_only_evidence =
@@ -152,24 +151,21 @@ async fn save(
         workspace.answer_to_prove(review, guest, &question.id)?;
     }
     let file = args.add_evidence(context, question, &mut answer)?;
-    if !adds_only_evidence {
-        let record = context.record(vec![(question.id.clone(), Some(answer))]);
-        session.commit(workspace, &record, UserConsent::Missing).await?;
+    let record = if !adds_only_evidence {
+        Some(context.record(vec![(question.id.clone(), Some(answer))]))
     } else if stored != Some(&answer) {
         // A guest's answer keeps the route and the day on which it was given.
-        let record = RecordAnswers::correction(
+        Some(RecordAnswers::correction(
             review,
             guest,
             question.id.clone(),
             answer,
             local_time::today(),
-        );
-        session.commit(workspace, &record, UserConsent::Missing).await?;
-    }
-    if let Some(file) = file {
-        session.node().attach(workspace.id, file).await?;
-    }
-    Ok(())
+        ))
+    } else {
+        None
+    };
+    session.apply(&(record, file), UserConsent::Missing).await.map(drop)
 }
 
 impl Args {
@@ -220,14 +216,13 @@ impl Args {
         }
     }
 
-    /// Adds a link or text to `answer`. A file is checked and returned, to be attached once the
-    /// answer is saved.
+    /// Adds a link or text to `answer`. A file is returned, to be saved with it.
     fn add_evidence(
         &self,
         context: &ReviewContext,
         question: &Node,
         answer: &mut Answer,
-    ) -> Result<Option<AttachedFile>, Failure> {
+    ) -> Result<Option<AttachFile>, Failure> {
         let Some(given) = self.evidence.as_deref().filter(|it| !it.trim().is_empty()) else {
             return Ok(None);
         };
@@ -247,17 +242,12 @@ impl Args {
             }
             return Ok(None);
         }
-        // The file isn't stored yet, so its name stands for it.
-        let mut complete = answer.clone();
-        complete.evidence.push(piece);
-        check_answer(&context.framework, &question.id, &complete, local_time::today())
-            .map_err(Refusal::from)?;
-        Ok(Some(AttachedFile {
+        Ok(Some(AttachFile {
             review: context.review.id,
             guest: context.guest_id(),
             question: question.id.clone(),
             name: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
-            bytes: files::read_file(path, MAX_FILE)?,
+            bytes: files::read_file(path, MAX_FILE)?.into(),
             kind,
             date,
         }))
@@ -298,7 +288,6 @@ async fn confirm_all(
     context: &ReviewContext,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let workspace = context.workspace();
     let review = &context.review;
     let member = respondent(context)?;
     let mut answers = Vec::new();
@@ -318,7 +307,7 @@ async fn confirm_all(
         }
     }
     let confirmed = answers.len();
-    session.commit(workspace, &context.record(answers), UserConsent::Missing).await?;
+    session.apply(&context.record(answers), UserConsent::Missing).await?;
     out.line(match confirmed {
         0 => "No unanswered question has an answer from last time to confirm".to_owned(),
         n => format!(
@@ -354,7 +343,7 @@ async fn erase_free_text(
         guest: context.guest_id(),
         question: question.id.clone(),
     };
-    session.commit(context.workspace(), &intent, consent).await?;
+    session.apply(&intent, consent).await?;
     if !unfinished::left_on_device(&session.node_state(), context.workspace().id).is_empty() {
         return Err(Failure::Unfinished);
     }

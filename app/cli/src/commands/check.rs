@@ -94,9 +94,9 @@ pub(super) async fn run(
             None => stored.only_standing("Name the one to withdraw with --id ID")?,
         };
         let withdrawal = check.map(|it| WithdrawCheck { review: context.review.id, id: it.id });
-        session.commit(workspace, &Vec::from_iter(withdrawal), UserConsent::Missing).await?;
+        session.apply(&Vec::from_iter(withdrawal), UserConsent::Missing).await?;
     } else if let Some(check) = stored.to_intent(&args)? {
-        session.commit(workspace, &check, UserConsent::Missing).await?;
+        session.apply(&check, UserConsent::Missing).await?;
         if !context.review.can_be_amended() {
             out.line(tr!("agree-check-next-review"))?;
         }

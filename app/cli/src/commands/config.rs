@@ -9,6 +9,7 @@ use muster_core::{
         relay_move::{self, LeftBehind},
     },
     text::{advice, i18n::tr},
+    use_case::commands::{EndRelayMove, SetDirectSync, SetProxy, SetRelayConsent},
 };
 use muster_report::profile::{ProfileFile, ProfileText};
 use muster_sync::{
@@ -112,7 +113,7 @@ pub(super) async fn run(
             Key::Relay => set_consent(session, value).await?,
             Key::OldRelay => end_move(session, value, args.yes.into()).await?,
             Key::Background => set_background(session, value)?,
-            Key::Proxy => session.node().set_proxy(parse_proxy(value)?).await?,
+            Key::Proxy => session.carry_out(&SetProxy { proxy: parse_proxy(value)? }).await?,
             Key::Me => ProfileText::Name.write(dir, value).map_err(Failure::Failed)?,
             Key::Email => ProfileText::Email.write(dir, value).map_err(Failure::Failed)?,
             Key::PreparedBy => ProfileText::Author.write(dir, value).map_err(Failure::Failed)?,
@@ -206,7 +207,7 @@ async fn end_move(session: &CliSession, value: &str, consent: UserConsent) -> Re
         let remedy = format!("{} To continue, use --yes", tr!("state-move-end-means"));
         return Err(Failure::decision(names, remedy));
     }
-    Ok(session.node().end_relay_move(synced.workspace.id).await?)
+    session.carry_out(&EndRelayMove { workspace: synced.workspace.id }).await
 }
 
 fn set_background(session: &CliSession, value: &str) -> Result<(), Failure> {
@@ -282,7 +283,7 @@ async fn set_sync(
             format!("{} {}", network_mode::public_relays(), network_mode::relay_learns());
         return Err(Failure::decision(headline, "To use them, add --yes"));
     }
-    session.node().set_direct_sync(synced.workspace.id, direct).await?;
+    session.carry_out(&SetDirectSync { workspace: synced.workspace.id, direct }).await?;
     wait_for_switch(session, synced.workspace.id, wanted).await;
     // A mistyped address or token would otherwise show only when answers fail to arrive.
     if wanted == NetworkMode::Relay
@@ -317,7 +318,7 @@ async fn set_consent(session: &CliSession, value: &str) -> Result<(), Failure> {
             ));
         }
     };
-    Ok(session.node().set_relay_consent(synced.workspace.id, operator, consent).await?)
+    session.carry_out(&SetRelayConsent { workspace: synced.workspace.id, operator, consent }).await
 }
 
 /// Parses the address of a proxy; `None` stands for the system's proxy.

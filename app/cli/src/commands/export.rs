@@ -10,6 +10,7 @@ use muster_core::{
     plan::dates,
     result::export::ReviewExport,
     text::{i18n::tr, labels},
+    use_case::commands::NoteBundleSaved,
 };
 use muster_formats::answers::sheet::SheetForm;
 use muster_report::{
@@ -185,9 +186,8 @@ async fn export_changes(
         }
         None => tr!("bundles-packed-members"),
     };
-    let node = session.node();
     let id = workspace.id;
-    let bundle = node.export_bundle(id, recipient.map(|it| it.id), passphrase).await?;
+    let bundle = session.node().export_bundle(id, recipient.map(|it| it.id), passphrase).await?;
     let has_answers = || {
         workspace.reviews.values().flat_map(|it| it.lanes.values()).any(|it| !it.answers.is_empty())
     };
@@ -198,7 +198,7 @@ async fn export_changes(
         ));
     }
     save_bundle(&bundle, &args.file, args.force.into(), out)?;
-    node.note_bundle_saved(id, bundle.submissions).await?;
+    session.carry_out(&NoteBundleSaved { workspace: id, submissions: bundle.submissions }).await?;
     match recipient {
         _ if workspace.is_provisional => Ok(()),
         Some(it) if bundle.is_partial => out.note(format!(

@@ -1,21 +1,19 @@
 //! `muster init`.
 
-use std::path::Path;
+use std::{path::Path, sync::Arc};
 
-use muster_core::setup::{
-    defaults::{self, QuestionSet},
-    library,
+use muster_core::{
+    setup::{
+        create::{CreateWorkspace, FirstReview},
+        defaults::{self, QuestionSet},
+        library,
+    },
+    text::i18n,
 };
-use muster_model::{
-    control::op::Secrecy,
-    rights::{checked_name, refusal::NamedItem},
-    series::CreateAssessment,
-};
-use muster_system::local_time;
+use muster_model::{control::op::Secrecy, review::OpenReview, rights::refusal::Refusal};
 use serde_json::json;
 
 use crate::{
-    arguments::UserConsent,
     output::{CliOutput, failure::Failure},
     session::CliSession,
     shared::{
@@ -56,27 +54,29 @@ pub(super) async fn run(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    // All that can refuse the review is checked before the organisation exists.
     let framework = find_framework(session, &args.framework)?;
     if !Path::new(&args.framework).is_file() && !session.node_state().workspaces.is_empty() {
         library::Shareable::new(&framework).map_err(Failure::Failed)?;
     }
-    CreateAssessment::check_framework(&framework)?;
-    let title = session.review_name().map(|it| checked_name(it, NamedItem::Review)).transpose()?;
-    let me = own_name(session, args.me)?;
-    let device = args.device.unwrap_or_else(device_name);
-    let id = session.node().create_workspace_keeping_code(args.name, me, device).await?;
+    let first_review = FirstReview {
+        framework: Arc::clone(&framework),
+        questions: if args.short { QuestionSet::Short } else { QuestionSet::All },
+        title: session.review_name().map(str::to_owned),
+        secrecy: if args.open { Secrecy::Open } else { OpenReview::FIRST_SECRECY },
+        has_due_date: true,
+        locale: i18n::current_locale(),
+    };
+    let case = CreateWorkspace {
+        name: args.name,
+        me: own_name(session, args.me)?,
+        device: args.device.unwrap_or_else(device_name),
+        first_review: Some(first_review),
+    };
+    let id = session.carry_out(&case).await?;
 
     let synced = session.find_workspace(Some(&id.to_string()))?;
     let workspace = &synced.workspace;
-    let questions = if args.short { QuestionSet::Short } else { QuestionSet::All };
-    let assessment = defaults::new_assessment(workspace, framework.clone(), questions);
-    let mut review = defaults::review(workspace, assessment, local_time::today());
-    review.title = title.unwrap_or(review.title);
-    if args.open {
-        review.secrecy = Secrecy::Open;
-    }
-    session.commit(workspace, &review, UserConsent::Missing).await?;
+    let review = workspace.current_review().ok_or(Refusal::NoReview)?;
     let name = framework.localized(&framework.pack().title);
     out.line(format!(
         "Created “{}” and its first review, “{}”: {name}.",

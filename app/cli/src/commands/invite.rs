@@ -87,7 +87,7 @@ async fn withdraw(
             "`muster member list` shows who is invited",
         )
     })?;
-    session.commit(workspace, &RevokeInvitation(invite.id), UserConsent::Missing).await?;
+    session.apply(&RevokeInvitation(invite.id), UserConsent::Missing).await?;
     out.line(format!("The invitation for {} was withdrawn", invite.name))?;
     out.json(json!({ "withdrawn": invite.name }))
 }

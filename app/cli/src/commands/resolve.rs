@@ -188,7 +188,7 @@ async fn decide(
 ) -> Result<(), Failure> {
     let intent = if args.decline { item.subject.decline() } else { Some(item.subject.accept()) };
     let intent = intent.ok_or_else(|| Failure::usage("This can't be declined", "Late answers count only if you accept them. `muster member remove --device ID` removes a device"))?;
-    session.commit(&session.synced_workspace()?.workspace, &*intent, args.yes.into()).await?;
+    session.apply(&*intent, args.yes.into()).await?;
     let name = &item.name;
     out.line(match item.subject {
         _ if args.decline => format!("Declined: {name}"),
@@ -221,7 +221,7 @@ async fn keep_value(
             "`muster resolve` lists them",
         ));
     };
-    session.commit(&session.synced_workspace()?.workspace, keep, args.yes.into()).await?;
+    session.apply(keep, args.yes.into()).await?;
     out.line(format!("Kept: {}. The others stay in the history", value.text))?;
     out.json(json!({ "kept": value }))
 }
@@ -237,7 +237,7 @@ async fn choose_side(
     if claim.is_none() && !args.decline {
         return Err(Refusal::NoSuchSide.into());
     }
-    session.commit(workspace, &ChooseSide(claim.map(|it| it.op)), args.yes.into()).await?;
+    session.apply(&ChooseSide(claim.map(|it| it.op)), args.yes.into()).await?;
     let followed = claim.map(removals::describe_claim);
     out.line(followed.as_ref().map_or_else(
         || "This device stays on its side".to_owned(),

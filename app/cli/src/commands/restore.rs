@@ -7,7 +7,10 @@ use std::{
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{
-    setup::restore::{Restore, RestoreSummary},
+    setup::{
+        protect_key::{KeyChoice, ProtectKey},
+        restore::{Restore, RestoreSummary},
+    },
     text::{advice, i18n::tr},
 };
 use muster_model::{control::Member, snapshot::Workspace};
@@ -175,7 +178,9 @@ async fn renew_passphrase(
 ) -> Result<(), Failure> {
     if out.can_ask() {
         let protected = match files::read_new_passphrase() {
-            Ok(new) => session.node().protect(workspace, Some(new)).await.map_err(Failure::from),
+            Ok(new) => {
+                session.carry_out(&ProtectKey { workspace, key: KeyChoice::Passphrase(new) }).await
+            }
             Err(failure) => Err(failure),
         };
         // The restore has succeeded in any case.

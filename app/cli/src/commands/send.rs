@@ -43,7 +43,7 @@ pub(super) async fn run(
     let guest = ForGuest::named(args.guest);
     let context = session.context()?.for_guest(&guest, AnswerRoute::Interview)?;
     let submit = SubmitAnswers { review: context.review.id, guest: context.guest_id() };
-    session.commit(context.workspace(), &submit, args.yes.into()).await?;
+    session.apply(&submit, args.yes.into()).await?;
     let lane = context.respondent().and_then(|it| context.review.lanes.get(&it));
     let (answered, assigned) = lane.map_or((0, 0), |it| answer_progress(&context, it));
     let answers = lane.into_iter().flat_map(|it| it.answers.iter());

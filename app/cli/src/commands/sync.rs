@@ -6,6 +6,7 @@ use muster_base::ids::DeviceId;
 use muster_core::{
     setup::folder as folder_text,
     text::{advice, i18n::tr},
+    use_case::commands::{Dial, GoOnline},
 };
 use muster_model::{control::Member, snapshot::Workspace};
 use muster_sync::{
@@ -72,7 +73,9 @@ pub(super) async fn run(
     let mut before = session.synced_workspace()?;
     if before.sync.joining.is_some() {
         for address in &to {
-            session.node().dial(before.workspace.id, address.clone()).await?;
+            session
+                .carry_out(&Dial { workspace: before.workspace.id, address: address.clone() })
+                .await?;
         }
         ask_for_admission(session, before.workspace.id).await;
         before = session.synced_workspace()?;
@@ -132,7 +135,7 @@ async fn sync_by_network(
         return Err(Failure::failed("No other device is in this organisation yet", remedy));
     }
     for address in to {
-        session.node().dial(workspace, address).await?;
+        session.carry_out(&Dial { workspace, address }).await?;
     }
     let summary = session.node().sync_until_idle(workspace, timeout_ms).await?;
     let synced = finish_sync(session, &summary, out).await?;
@@ -180,10 +183,12 @@ async fn go_online(session: &CliSession, synced: &SyncedWorkspace) -> Result<(),
             "An owner can turn it on with `muster config sync lan`",
         ));
     }
-    Ok(session
-        .node()
-        .go_online(synced.workspace.id, session.mode().unwrap_or(NetworkMode::Lan))
-        .await?)
+    session
+        .carry_out(&GoOnline {
+            workspace: synced.workspace.id,
+            mode: session.mode().unwrap_or(NetworkMode::Lan),
+        })
+        .await
 }
 
 /// Exchanges with the folders, which also get what the network brought. Prints all that was

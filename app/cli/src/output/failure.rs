@@ -12,6 +12,7 @@ use muster_core::{
 };
 use muster_model::rights::refusal::Refusal;
 use muster_sync::{format::randomness::RandomnessError, node::command::CommandError};
+use muster_system::keychain::KeychainError;
 
 use super::remedies;
 
@@ -22,6 +23,8 @@ pub(crate) enum Failure {
     Command(CommandError),
     /// The command failed, and nothing changed.
     Failed(Advice),
+    /// The keychain can't protect the key, and nothing changed.
+    Keychain(KeychainError),
     /// The arguments are invalid.
     Usage(Advice),
     /// The user has to decide first.
@@ -72,7 +75,7 @@ impl Failure {
         match self {
             // A reader such as `head` closed the pipe on purpose, which is no error.
             Self::OutputClosed => 0,
-            Self::Command(_) | Self::Failed(_) | Self::Output(_) => 1,
+            Self::Command(_) | Self::Failed(_) | Self::Keychain(_) | Self::Output(_) => 1,
             Self::Usage(_) => 2,
             Self::Decision(_) => 3,
             Self::Unfinished => 4,
@@ -90,6 +93,10 @@ impl Failure {
             Self::Failed(advice) | Self::Usage(advice) | Self::Decision(advice) => {
                 Some(advice.clone())
             }
+            Self::Keychain(err) => Some(Advice::new(
+                format!("The key file stays as it is: {err}"),
+                "Log in to a desktop that has one, or use `muster org protect passphrase`",
+            )),
             Self::Output(err) => {
                 let remedy = if advice::is_full(err) { advice::on_io(err) } else { "" };
                 Some(Advice::new(
@@ -120,6 +127,7 @@ impl From<CaseError> for Failure {
                 format!("{} already exists", path.display()),
                 "Choose another name, or use --force",
             ),
+            CaseError::Keychain(err) => Self::Keychain(err),
             CaseError::Other(advice) => Self::Failed(advice),
         }
     }

@@ -25,7 +25,6 @@ pub(crate) fn print_new_code(
 /// Prints an outcome with the code that it made. Its warnings are steps that remain unfinished.
 pub(crate) fn print_outcome<F: Serialize>(
     outcome: &Outcome<F>,
-    new_code: Option<String>,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     #[derive(Serialize)]
@@ -35,7 +34,7 @@ pub(crate) fn print_outcome<F: Serialize>(
         recovery: Option<String>,
     }
     out.describe(outcome)?;
-    let recovery = print_new_code(new_code, out)?;
+    let recovery = print_new_code(outcome.recovery_code.clone(), out)?;
     out.json(WithCode { outcome, recovery })?;
     if outcome.warnings.is_empty() { Ok(()) } else { Err(Failure::Unfinished) }
 }

@@ -3,7 +3,7 @@
 
 use std::sync::{Arc, atomic::Ordering};
 
-use muster_sync::node::NodeHandle;
+use muster_core::use_case::app_node::AppNode;
 use muster_system::signals;
 
 use super::CliSession;
@@ -46,7 +46,7 @@ impl CliSession {
     }
 }
 
-async fn stop_node(node: &NodeHandle) -> Vec<String> {
+async fn stop_node(node: &AppNode) -> Vec<String> {
     node.stop().await;
     folder::warn_of_failures(&node.watch_state().borrow())
 }

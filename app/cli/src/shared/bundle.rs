@@ -5,6 +5,7 @@ use std::path::Path;
 use muster_core::{
     collect::delivery::describe_reply,
     text::{explain::describe_bundle_refusals, i18n::tr, labels, news},
+    use_case::commands::ImportBundle,
 };
 use muster_sync::{
     format::bundle::{BundleCover, BundleError, LockKind, MAX_BUNDLE, RequestFile},
@@ -47,8 +48,8 @@ pub(crate) async fn import_bundle(
         LockKind::Members => None,
     };
     let before = session.node_state();
-    let reply = session.node().import_bundle(bytes, passphrase, mode).await;
-    if matches!(&reply, Err(CommandError::Bundle(BundleError::DeviceRemoved))) {
+    let reply = session.carry_out(&ImportBundle { bytes: bytes.into(), passphrase, mode }).await;
+    if matches!(&reply, Err(Failure::Command(CommandError::Bundle(BundleError::DeviceRemoved)))) {
         session.removal_warning().iter().try_for_each(|it| out.note(it))?;
     }
     let ImportedBundle { workspace, summary } = reply?;

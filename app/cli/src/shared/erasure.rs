@@ -1,6 +1,8 @@
 //! Erasing the notes of a review, and other devices' erasures that wait in this device's backups.
 
-use muster_core::{setup::folder::describe_pending_erasure, text::unfinished};
+use muster_core::{
+    setup::folder::describe_pending_erasure, text::unfinished, use_case::commands::ConfirmErasures,
+};
 use muster_sync::node::state::SyncedWorkspace;
 
 use crate::{
@@ -28,7 +30,7 @@ pub(crate) async fn erase_in_backups(
             "Nothing was changed",
         ));
     }
-    session.node().confirm_erasures(workspace.id, orders).await?;
+    session.carry_out(&ConfirmErasures { workspace: workspace.id, orders }).await?;
     out.json(serde_json::json!({ "by": member.id }))?;
     check_folders(&*session.synced_workspace()?, out)?;
     out.line("The notes are erased from your backup")

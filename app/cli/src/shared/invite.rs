@@ -10,11 +10,13 @@ use muster_core::{
         invitation,
         invite::{InvitePerson, switch_before_inviting},
         team,
+        tickets::MakeTickets,
     },
     setup::folder::shared_folder,
+    use_case::commands::{NoteHandouts, SetDirectSync},
 };
 use muster_intake::ask::people_list;
-use muster_model::{content::edit::Contact, intent::IntentContext, snapshot::Workspace};
+use muster_model::{content::edit::Contact, rights::refusal::Refusal, snapshot::Workspace};
 use muster_report::profile::ProfileText;
 use muster_sync::{
     format::{direct_sync::Consent, ticket::Ticket},
@@ -23,7 +25,6 @@ use muster_sync::{
         state::{Handouts, SyncedWorkspace},
     },
 };
-use muster_system::local_time;
 use serde_json::json;
 
 use crate::{
@@ -66,16 +67,18 @@ pub(crate) async fn invite(
         role: role.map(Into::into),
         share: share.find(workspace)?.or(listed.share),
     };
-    let context = IntentContext { workspace, now: clock::now(), today: local_time::today() };
     if let Some(choices) = ShareChoices::new(workspace)
-        && person.needs_share(&context)
+        && person.needs_share(workspace, clock::now())
     {
         // A refusal comes before the question.
-        person.prepare(&context)?;
+        session.in_workspace(workspace.id, |it| MakeTickets::for_person(&person, it))?;
         let people = [(person.name.as_str(), &mut person.share)];
         choices.complete(workspace, people, consent, out)?;
     }
-    let (terms, edits) = person.prepare(&context)?;
+    let mut case = session.in_workspace(workspace.id, |it| MakeTickets::for_person(&person, it))?;
+    case.reply_to = ProfileText::Email.read(session.data_dir()).unwrap_or_default();
+    let case = case.addressed_to(&listed.contact.address);
+    let terms = &case.invitations.first().ok_or(Refusal::NotAdmitted)?.terms;
     let is_known = terms.member.is_some()
         || workspace.members.values().any(|it| it.removed.is_none() && it.name == terms.name);
     if is_known && (person.role.is_some_and(|it| it != terms.role) || person.share.is_some()) {
@@ -91,11 +94,10 @@ pub(crate) async fn invite(
     file.map_or(Ok(()), |it| check_replaceable(it, workspace, &terms.name))?;
     prepare_network(session, &synced, consent, out).await?;
     let implied = team::describe_implied(workspace, &terms.implied);
-    for mut ticket in session.node().make_tickets(workspace.id, edits, vec![terms]).await? {
-        ticket.reply_to = ProfileText::Email.read(session.data_dir()).unwrap_or_default();
+    for ticket in session.carry_out(&case).await? {
         hand_out(&ticket, file, out)?;
-        let handout = Handouts::of_invitation(ticket.invite_id(), clock::now());
-        session.node().note_handouts(workspace.id, handout).await?;
+        let handouts = Handouts::of_invitation(ticket.invite_id(), clock::now());
+        session.carry_out(&NoteHandouts { workspace: workspace.id, handouts }).await?;
         if ticket.hosts.len() > 1 && ticket.folder.is_none() {
             // The other hosts take requests while this device is off, once they know the
             // invitation.
@@ -142,7 +144,7 @@ async fn prepare_network(
         if let Some(direct) = switch_before_inviting(synced, answer)
             .map_err(|it| Failure::decision(it.headline, remedy))?
         {
-            session.node().set_direct_sync(synced.workspace.id, direct).await?;
+            session.carry_out(&SetDirectSync { workspace: synced.workspace.id, direct }).await?;
         }
     }
     if shared_folder(&synced.sync).is_none()

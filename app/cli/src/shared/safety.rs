@@ -4,11 +4,15 @@ use std::{path::Path, sync::Arc};
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{
-    setup::safety::{
-        SafetyFinding, WorkspaceSafety, check_code_file, describe_keychain_failure,
-        usual_backup_folder,
+    setup::{
+        protect_key::{KeyChoice, ProtectKey},
+        safety::{
+            SafetyFinding, WorkspaceSafety, check_code_file, describe_keychain_failure,
+            usual_backup_folder,
+        },
     },
     tr,
+    use_case::commands::{EraseRecoveryCode, NoteSafetyStep},
 };
 use muster_sync::{
     format::keys::identity::RecoverySecret,
@@ -17,7 +21,7 @@ use muster_sync::{
         state::{SafetyStep, SyncedWorkspace},
     },
 };
-use muster_system::{data_location::DataLocation, keychain};
+use muster_system::data_location::DataLocation;
 
 use crate::{
     arguments::files::{self, Overwrite},
@@ -137,12 +141,16 @@ pub(crate) async fn take_due_steps(
         let Some(synced) = current() else { continue };
         let safety = WorkspaceSafety { synced: &synced, ..safety };
         if (safety.is_due(SafetyStep::Advice) || is_taken && safety.offers_backup_with_code())
-            && session.node().note_safety_step(id, SafetyStep::Advice).await.is_ok()
+            && session
+                .carry_out(&NoteSafetyStep { workspace: id, step: SafetyStep::Advice })
+                .await
+                .is_ok()
         {
             advise_backup(session, out).await?;
         }
         if safety.is_due(SafetyStep::KeyProtection)
-            && let Err(err) = keychain::protect(session.node(), session.data_dir(), id).await
+            && let Err(Failure::Keychain(err)) =
+                session.carry_out(&ProtectKey { workspace: id, key: KeyChoice::Keychain }).await
         {
             tracing::info!(%err, "the key stays a plain file");
             if safety.is_at_stake() {
@@ -198,7 +206,7 @@ pub(crate) async fn hand_over_code(
             }
         }
     }
-    session.node().erase_recovery_code(workspace.id).await?;
+    session.carry_out(&EraseRecoveryCode { workspace: workspace.id }).await?;
     Ok(true)
 }
 

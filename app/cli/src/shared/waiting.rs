@@ -5,6 +5,7 @@ use muster_core::{
     caution::describe_caution,
     people::waiting::waiting_items,
     text::{i18n::tr, news, removals},
+    use_case::Prepared,
 };
 use muster_model::{
     control::fold::DisputeState, intent::Caution, people::RevokeDevice, rights::Permission,
@@ -13,7 +14,7 @@ use muster_model::{
 
 use crate::{
     output::{CliOutput, failure::Failure},
-    session::{self, CliSession},
+    session::CliSession,
     shared::member_table::warn_of_namesakes,
 };
 
@@ -51,14 +52,15 @@ pub(crate) async fn settle_admission(
             out.note(format!("{question} Then remove it: `muster member remove --device {id}`"))?;
             continue;
         }
-        let changeset = session::prepare(workspace, &revoke)?;
+        let revocation =
+            session.in_workspace(workspace.id, |it| Prepared::of_intent(&revoke, it))?;
         for caution in
-            changeset.cautions().iter().filter(|it| !matches!(it, Caution::Revocation(_)))
+            revocation.cautions().iter().filter(|it| !matches!(it, Caution::Revocation(_)))
         {
             out.note(format!("{}.", describe_caution(workspace, caution).headline))?;
         }
         if out.ask(format!("{question} [y/N]")).is_ok_and(|it| it.to_lowercase().starts_with('y')) {
-            session.commit_confirmed(workspace.id, changeset).await?;
+            session.carry_out(&revocation).await?;
             out.line(format!("“{}” of {name} was removed", earlier.name))?;
         }
     }

@@ -10,9 +10,8 @@ use serde::Serialize;
 
 use crate::{
     import::table_import::TableImport,
-    setup::defaults,
     text::{advice::Advice, i18n::tr, labels},
-    use_case::{CaseContext, CaseError, EditCase, FollowUp, Outcome, Preview},
+    use_case::{CaseContext, CaseError, EditCase, FollowUp, Outcome, Preview, Saved},
 };
 
 /// Imports a table as an earlier review.
@@ -91,10 +90,8 @@ impl EditCase for ImportTable {
 
     fn conclude(&self, workspace: &Workspace, saved: &[EnvelopeId]) -> Outcome<TableRead> {
         self.table.remember();
-        let facts = TableRead {
-            review: defaults::opened_review(workspace, saved),
-            ..self.table.as_ref().into()
-        };
+        let facts =
+            TableRead { review: Saved::new(workspace, saved).opened, ..self.table.as_ref().into() };
         let details = vec![tr!(
             "tables-done-as",
             day = labels::format_day(self.review.day),

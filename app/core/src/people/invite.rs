@@ -1,7 +1,7 @@
 //! Inviting a person by name, for the first time or again, and the question about the relay that
 //! comes first.
 
-use muster_base::{ids::NodeId, names::is_same_name};
+use muster_base::{ids::NodeId, names::is_same_name, time::Timestamp};
 use muster_model::{
     control::{Invite, op::Role},
     intent::{Changeset, Intent as _, IntentContext},
@@ -39,8 +39,8 @@ pub struct InvitePerson {
 impl InvitePerson {
     /// Returns whether the person is new and answers questions, but has no invitation whose
     /// questions they could keep.
-    pub fn needs_share(&self, context: &IntentContext<'_>) -> bool {
-        self.invitee(context.workspace).takes_dimensions() && self.kept_questions(context).is_none()
+    pub fn needs_share(&self, workspace: &Workspace, now: Timestamp) -> bool {
+        self.invitee(workspace).takes_dimensions() && self.kept_questions(workspace, now).is_none()
     }
 
     /// Returns whether the name is that of a member, a guest or an invited person.
@@ -58,9 +58,9 @@ impl InvitePerson {
         Invitee::named(workspace, &self.name, role.unwrap_or(Role::Respondent))
     }
 
-    fn kept_questions(&self, context: &IntentContext<'_>) -> Option<Vec<NodeId>> {
-        let earlier = self.earlier(context.workspace)?;
-        (context.now < earlier.expires).then(|| earlier.dimensions.clone())
+    fn kept_questions(&self, workspace: &Workspace, now: Timestamp) -> Option<Vec<NodeId>> {
+        let earlier = self.earlier(workspace)?;
+        (now < earlier.expires).then(|| earlier.dimensions.clone())
     }
 
     /// Returns the invitation, and the edits that leave the inviter the other dimensions.
@@ -80,7 +80,7 @@ impl InvitePerson {
             return Ok((ticket.prepare(context)?, Changeset::default()));
         }
         let Some(share) = self.share.clone() else {
-            ticket.dimensions = self.kept_questions(context).unwrap_or_default();
+            ticket.dimensions = self.kept_questions(workspace, context.now).unwrap_or_default();
             return Ok((ticket.prepare(context)?, Changeset::default()));
         };
         let shares = workspace.share_for_invitation(&self.name, share);

@@ -25,7 +25,7 @@ impl UseCase for MakeOwner {
     type Facts = HandedOver;
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
-        Ok(Preview { changeset: context.prepare(self)?, doubts: Vec::new() })
+        Ok(context.prepare(self)?.into())
     }
 
     fn run(&self, _node: &NodeHandle) -> impl Future<Output = Result<(), CaseError>> {

@@ -59,7 +59,7 @@ impl EditCase for AddAction {
     type Facts = ActionAdded;
 
     fn prepare(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
-        Ok(Preview { changeset: context.prepare(&self.intent)?, doubts: Vec::new() })
+        Ok(context.prepare(&self.intent)?.into())
     }
 
     fn conclude(&self, workspace: &Workspace, saved: &[EnvelopeId]) -> Outcome<ActionAdded> {

@@ -3,14 +3,14 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use muster_base::{
-    ids::{EnvelopeId, Name, NodeId, ReviewId},
+    ids::{Name, NodeId, ReviewId},
     time::Date,
 };
 use muster_model::{
     content::action::ReviewInterval,
-    control::{Assessment, ReviewState},
+    control::Assessment,
     editions::is_version_of,
-    intent::{Changeset, Intent as _, IntentContext, usual_due_date},
+    intent::usual_due_date,
     review::{ChangeFramework, ExtendReview, OpenReview, ReviewedAssessment},
     series::{CreateAssessment, Migrate},
     snapshot::{Review, Workspace, estimate::SHORT_FORM},
@@ -174,24 +174,6 @@ pub fn review(workspace: &Workspace, assessment: ReviewedAssessment, today: Date
     open
 }
 
-/// The next review of a site, if it can start without the page for a new review.
-#[derive(Debug)]
-pub struct ImmediateStart {
-    pub changeset: Changeset,
-    /// A sentence for the message that it has started.
-    pub remark: Option<&'static str>,
-}
-
-/// Returns the next review of `site` with all defaults; `None` if the user has a caution or a
-/// refusal to read first.
-pub fn start_at_once(context: &IntentContext<'_>, site: &Assessment) -> Option<ImmediateStart> {
-    let workspace = context.workspace;
-    let assessment = next_assessment(workspace, site);
-    let remark = describe_next_edition(workspace, &assessment);
-    let changeset = review(workspace, assessment, context.today).prepare(context).ok()?;
-    changeset.cautions().is_empty().then_some(ImmediateStart { changeset, remark })
-}
-
 /// Returns the questions that are in none of the `assigned` nodes. A dimension stands for all of
 /// its own.
 fn vacant_nodes(framework: &Framework, assigned: &BTreeSet<NodeId>) -> Vec<NodeId> {
@@ -231,26 +213,6 @@ pub fn framework_of<'a>(
         ReviewedAssessment::Migrated(migrate) => Some(&migrate.to),
         ReviewedAssessment::New(create, _) => Some(&create.framework),
     }
-}
-
-/// Returns the first review of a person alone if they have left it without an answer for `new`,
-/// which has another framework. It would otherwise come back as the current review once `new` is
-/// finished.
-pub fn abandoned_review(workspace: &Workspace, new: &Review) -> Option<ReviewId> {
-    // A consultant imports last year's workbook in between, and `new` continues that.
-    let mut others = workspace.reviews.values().filter(|it| it.id != new.id && !it.is_imported());
-    let (Some(first), None) = (others.next(), others.next()) else { return None };
-    let is_untouched = || first.lanes.values().all(|it| it.answers.is_empty());
-    let framework = |review: &Review| workspace.framework_of(review).map(|it| &it.pack().id);
-    let is_replaced = framework(first) != framework(new);
-    (workspace.is_alone() && is_replaced && is_untouched() && first.state == ReviewState::Open)
-        .then_some(first.id)
-}
-
-/// Returns the review that one of `envelopes` opened, once it is in `workspace`.
-pub fn opened_review(workspace: &Workspace, envelopes: &[EnvelopeId]) -> Option<ReviewId> {
-    let mut ids = envelopes.iter().map(|it| ReviewId::of_op(*it));
-    ids.rfind(|it| workspace.reviews.contains_key(it))
 }
 
 /// Names the half-year of `day`, such as “2026 H2”.

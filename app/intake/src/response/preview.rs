@@ -18,14 +18,16 @@ use muster_core::{
 };
 use muster_formats::answers::sheet::AnswerEntry;
 use muster_model::{
-    content::free_text::{LineTopic, UnclearLine},
+    content::{
+        attachment::AttachFile,
+        free_text::{LineTopic, UnclearLine},
+    },
     control::ReviewState,
     intent::check_answer,
     review::{GuestSource, ImportReplies, RecordAnswers},
     snapshot::{GuestHistory, Workspace, progress::Progress},
 };
 use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion, Recording};
-use muster_sync::node::command::AttachedFile;
 use serde::Serialize;
 
 use super::{AnswerChoice, AnswerDoubt, ReceivedAnswer, ReceivedResponse, UnreadLine};
@@ -217,8 +219,7 @@ impl IntakePreview {
     }
 
     /// Returns the original of each response as evidence for the first answer that it changes.
-    /// Attach them after [`Self::intent`] is written.
-    pub fn originals(&self) -> Vec<AttachedFile> {
+    pub fn originals(&self) -> Vec<AttachFile> {
         self.responses.iter().filter_map(PreviewedResponse::original).collect()
     }
 }
@@ -272,16 +273,16 @@ impl PreviewedResponse {
             .collect()
     }
 
-    fn original(&self) -> Option<AttachedFile> {
+    fn original(&self) -> Option<AttachFile> {
         let guest = self.response.respondent.filter(|_| self.obstacle.is_none())?;
         let change = self.changes.first()?;
         let file = self.response.original.as_ref()?;
-        Some(AttachedFile {
+        Some(AttachFile {
             review: self.response.review,
             guest: (!self.is_own).then_some(guest),
             question: change.question.clone(),
             name: file.name.clone(),
-            bytes: file.bytes.clone(),
+            bytes: file.bytes.as_slice().into(),
             // With a date, the file would count as the record of a test.
             kind: String::new(),
             date: None,

@@ -18,6 +18,8 @@ use super::{
 #[derive(Debug, Clone)]
 pub struct RecordReplies {
     pub answers: IntakePreview,
+    /// Whether each original is attached to the first answer that it changes.
+    pub attaches_originals: bool,
 }
 
 impl RecordReplies {
@@ -28,7 +30,8 @@ impl RecordReplies {
         responses: &[ReceivedResponse],
         today: Date,
     ) -> Self {
-        Self { answers: IntakePreview::with_history(workspace, history, responses.to_vec(), today) }
+        let answers = IntakePreview::with_history(workspace, history, responses.to_vec(), today);
+        Self { answers, attaches_originals: false }
     }
 
     /// Returns the replies of which nothing is recorded or kept, mostly because their sender is in
@@ -90,14 +93,14 @@ impl RecordReplies {
             response
         };
         let responses = self.answers.responses.iter().map(complete).collect();
-        Self { answers: IntakePreview::with_history(workspace, history, responses, today) }
+        Self { answers: IntakePreview::with_history(workspace, history, responses, today), ..*self }
     }
 
     /// Returns the replies of some people. Those of different people don't affect each other, so
     /// the comparison holds.
     fn select(&self, is_selected: impl Fn(&ReceivedResponse) -> bool) -> Self {
         let selected = self.answers.responses.iter().filter(|it| is_selected(&it.response));
-        Self { answers: IntakePreview { responses: selected.cloned().collect() } }
+        Self { answers: IntakePreview { responses: selected.cloned().collect() }, ..*self }
     }
 }
 
@@ -105,8 +108,8 @@ impl EditCase for RecordReplies {
     type Facts = ();
 
     fn prepare(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
-        let changeset = context.prepare(&self.answers.intent())?;
-        Ok(Preview { changeset, doubts: Vec::new() })
+        let originals = self.attaches_originals.then(|| self.answers.originals());
+        Ok(context.prepare(&(self.answers.intent(), originals))?.into())
     }
 
     fn conclude(&self, workspace: &Workspace, saved: &[EnvelopeId]) -> Outcome<()> {

@@ -7,11 +7,11 @@ use egui::{Context, Ui};
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::text::{advice::Advice, i18n::tr, labels, refusal};
 use muster_model::{
+    content::attachment::AttachFile,
     review::{AddEvidence, RecordAnswers},
     rights::refusal::Refusal,
 };
 use muster_scoring::answer::evidence::{Evidence, MAX_FILE};
-use muster_sync::node::command::AttachedFile;
 use muster_system::local_time;
 
 use super::{
@@ -19,7 +19,6 @@ use super::{
     data::{AnswerPlace, is_attached},
 };
 use crate::{
-    command::Effect,
     files::{self, FileContent},
     page::{PageContext, evidence},
     task::Task,
@@ -113,7 +112,7 @@ fn draw_remove_button(
         cx.page_state.replace_input(question.place, Some(answer.clone()), question.now);
         let AnswerPlace { review, question, guest, .. } = question.place.clone();
         let today = local_time::local_day(cx.now);
-        cx.commit(&RecordAnswers::correction(review, guest, question, answer, today));
+        cx.apply(&RecordAnswers::correction(review, guest, question, answer, today));
     }
 }
 
@@ -154,9 +153,11 @@ pub(crate) fn attach_chosen_file(cx: &mut PageContext<'_, AnswerPageState>) {
             Some(Ok(FileContent { name, bytes })) => {
                 let AnswerPlace { workspace, review, question, guest } = place;
                 let kind = expected_kind(cx, review, &question).unwrap_or_default();
-                let attached =
-                    AttachedFile { review, guest, question, name, bytes, kind, date: None };
-                cx.push_effect(Effect::Attach(workspace, attached));
+                let bytes = bytes.into();
+                cx.apply_in(
+                    workspace,
+                    &AttachFile { review, guest, question, name, bytes, kind, date: None },
+                );
             }
         }
     }

@@ -253,6 +253,6 @@ pub(super) fn keep_rest(cx: &mut PageContext<'_, AnswerPageState>, now: f64) {
         answers.push((place.question, Some(answer)));
     }
     if !answers.is_empty() {
-        cx.commit(&RecordAnswers { review: review.id, source, answers });
+        cx.apply(&RecordAnswers { review: review.id, source, answers });
     }
 }

@@ -217,7 +217,7 @@ fn draw_erase_button(
         .ui(ui)
         .clicked()
     {
-        cx.commit(&intent);
+        cx.apply(&intent);
     }
 }
 

@@ -16,7 +16,7 @@ use muster_core::{
 use muster_intake::ask::answers::EmailedWork;
 use muster_model::{
     control::{Member, ReviewState},
-    review::SubmitAnswers,
+    review::{SubmitAfterSaving, SubmitAnswers},
     snapshot::{Review, Workspace},
 };
 use muster_sync::node::state::{SyncedWorkspace, delivery::DeliveryStage};
@@ -150,12 +150,11 @@ fn go_on(cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
     if let Some(submit) = submission(cx, page) {
         if cx.prepare(&submit).is_ok() {
-            cx.commit(&submit);
+            cx.apply(&submit);
         } else if page.progress.answered > 0
-            && cx.read_only().is_none()
-            && let Ok(changeset) = submit.prepare_after_answers(&cx.intent_context(workspace))
+            && let Ok(prepared) = cx.prepare(&SubmitAfterSaving(submit))
         {
-            cx.commit_confirmed(changeset);
+            cx.run(prepared);
         }
     }
     show(cx);

@@ -9,6 +9,7 @@ use muster_base::{
     ids::{MemberId, NodeId, ReviewId, WorkspaceId},
     time::Date,
 };
+use muster_core::use_case::undo::WrittenAnswers;
 use muster_scoring::answer::Answer;
 use muster_sync::node::state::NodeState;
 
@@ -21,10 +22,7 @@ use super::{
     },
     interview::InterviewState,
 };
-use crate::{
-    page::{memo::PageMemo, question_list::QuestionScroll},
-    state::undo::WrittenAnswers,
-};
+use crate::page::{memo::PageMemo, question_list::QuestionScroll};
 
 /// Choices and input on Answer.
 #[derive(Debug, Default)]

@@ -2,11 +2,11 @@
 
 use muster_core::{
     navigation::screen::Screen,
-    text::{advice::Advice, i18n::tr},
+    text::i18n::tr,
+    use_case::{UseCase, undo::UndoDirection},
 };
-use muster_model::intent::Changeset;
 use muster_report::profile::ProfileText;
-use muster_sync::{format::address::NetworkMode, node::command::Committed};
+use muster_sync::format::address::NetworkMode;
 
 use super::{App, replies::ChangeOrigin};
 use crate::{
@@ -16,8 +16,7 @@ use crate::{
     route::Route,
     setup::folders,
     shell::routing,
-    state::{Overlay, settings::SettingChange, toasts::ToastKind, undo::UndoDirection},
-    task::Responder,
+    state::{Overlay, settings::SettingChange, toasts::ToastKind},
     theme::{Appearance, Contrast},
     widgets::{filter, palette::PaletteInput},
 };
@@ -29,16 +28,12 @@ impl App {
     pub(super) fn perform(&mut self, ctx: &egui::Context, effect: Effect) {
         let now = ctx.input(|it| it.time);
         match effect {
-            Effect::Commit(changeset) => self.commit(changeset, None, now),
-            Effect::CommitAndRespond(changeset, responder) => {
-                self.commit(changeset, Some(responder), now);
+            Effect::Save(edits, responder) => {
+                self.state.toasts.close_replaceable();
+                self.save(edits, ChangeOrigin::Page(responder));
             }
-            Effect::CommitIn(workspace, changeset) => {
-                self.send_changeset(workspace, changeset, ChangeOrigin::Page(None, None));
-            }
-            Effect::Attach(workspace, attached) => self.attach(workspace, attached),
             Effect::Call(call) => self.bridge.send(call),
-            Effect::ReportFailure(task) => self.pending.unattended.push(task),
+            Effect::ReportFailure(task) => self.unattended.push(task),
             Effect::Run(command) => self.run(ctx, command, now),
             Effect::Go(screen) => self.state.go(screen),
             Effect::Route(route) => self.follow_route(ctx, route),
@@ -79,6 +74,11 @@ impl App {
         }
     }
 
+    /// Runs a use case as a page would.
+    pub fn run_case(&mut self, case: impl UseCase) {
+        self.page_context().run(case);
+    }
+
     fn change_setting(&mut self, change: SettingChange, now: f64) {
         if let (SettingChange::Names { me, .. }, Some(dir)) = (&change, &self.state.data_dir)
             && let Err(failure) = ProfileText::Name.write(dir, me)
@@ -97,22 +97,6 @@ impl App {
         for effect in self.effects.split_off(queued) {
             self.perform(ctx, effect);
         }
-    }
-
-    /// Writes a changeset as one step that the user can undo.
-    fn commit(&mut self, changeset: Changeset, responder: Option<Responder<Committed>>, now: f64) {
-        if let Some(reason) = self.state.read_only.clone() {
-            let refusal = Advice::new(tr!("shell-no-change"), &reason);
-            if !responder.is_some_and(|it| it.respond(Err(refusal))) {
-                self.state.toasts.show(ToastKind::Warning, tr!("shell-no-change"), &reason, now);
-            }
-            return;
-        }
-        self.state.toasts.close_replaceable();
-        let Some(workspace) = self.state.workspace(&self.node_state) else { return };
-        let undo = self.state.undo.inverse(workspace, changeset.edits());
-        let id = workspace.id;
-        self.send_changeset(id, changeset, ChangeOrigin::Page(undo, responder));
     }
 
     /// Runs `command`. Undo reverts unsaved input first; otherwise Undo and Redo wait until pending
@@ -168,8 +152,8 @@ impl App {
                 self.state.toasts.mark_read();
             }
             WindowCommand::Details => self.state.details = !self.state.details,
-            WindowCommand::Undo => self.undo(now),
-            WindowCommand::Redo => self.redo(now),
+            WindowCommand::Undo => self.take_undo_step(UndoDirection::Undo, now),
+            WindowCommand::Redo => self.take_undo_step(UndoDirection::Redo, now),
             WindowCommand::SyncNow => self.sync_now(),
             WindowCommand::SyncAndBackup => self.open_dialog(ctx, Route::SyncAndBackup),
             WindowCommand::Devices => self.open_dialog(ctx, Route::OwnDevices),

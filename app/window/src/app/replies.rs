@@ -1,55 +1,49 @@
-//! Requests that the window itself waits for, not a page: changes, attachments, Sync now and
-//! Verify.
+//! Requests that the window itself waits for, not a page: changes, Sync now and Verify.
 
 use std::collections::VecDeque;
 
 use muster_base::ids::WorkspaceId;
-use muster_core::text::{
-    advice::{self, Advice},
-    explain,
-    i18n::tr,
+use muster_core::{
+    text::{
+        advice::{self, Advice},
+        explain,
+        i18n::tr,
+    },
+    use_case::{
+        Prepared,
+        undo::{UndoDirection, UndoStep, UndoSubject},
+    },
 };
-use muster_model::intent::Changeset;
-use muster_sync::node::command::{Attached, AttachedFile, Committed, NewRecoveryCode, SyncSummary};
+use muster_sync::node::command::{Committed, NewRecoveryCode, SyncSummary};
 
 use super::App;
 use crate::{
-    bridge::{
-        Call, Request,
-        requests::{Attach, Commit},
-    },
+    bridge::{Call, Request, requests::Save},
     command::WindowCommand,
-    state::{
-        toasts::ToastKind,
-        undo::{UndoDirection, UndoStep},
-    },
+    state::toasts::ToastKind,
     task::{Responder, Task},
 };
 
-/// Requests that have no reply yet.
-#[derive(Debug, Default)]
-pub(super) struct PendingRequests {
-    /// In the order in which the node writes them.
-    changes: VecDeque<PendingChange>,
-    attachments: Vec<Task<Attached>>,
-    /// Requests of which only a failure is shown.
-    pub(super) unattended: Vec<Task<()>>,
-}
+/// Changes that have no reply yet, in the order in which the node writes them.
+pub(super) type PendingChanges = VecDeque<PendingChange>;
 
 #[derive(Debug)]
-struct PendingChange {
+pub(super) struct PendingChange {
     task: Task<Committed>,
     workspace: WorkspaceId,
+    has_files: bool,
+    /// The step that reverts it, if it can be reverted.
+    inverse: Option<UndoStep>,
     origin: ChangeOrigin,
 }
 
-/// Origin of a change. Each step reverts the change; it is `None` if the change can't be reverted.
+/// Origin of a change.
 #[derive(Debug)]
 pub(super) enum ChangeOrigin {
-    /// A new change, with the responder of the page if that waits for it.
-    Page(Option<UndoStep>, Option<Responder<Committed>>),
-    Undo(Option<UndoStep>),
-    Redo(Option<UndoStep>),
+    /// A new change, whose use case waits for it.
+    Page(Responder<Committed>),
+    /// Undo or redo of a change with this subject.
+    History(UndoDirection, UndoSubject),
 }
 
 impl App {
@@ -60,23 +54,22 @@ impl App {
         task
     }
 
-    /// Sends `changeset` to the node, as a new change or to undo or repeat one.
-    pub(super) fn send_changeset(
-        &mut self,
-        workspace: WorkspaceId,
-        changeset: Changeset,
-        origin: ChangeOrigin,
-    ) {
-        self.state.undo.note_sent(workspace, changeset.edits());
-        let task = self.call(Commit { workspace, changeset });
-        self.pending.changes.push_back(PendingChange { task, workspace, origin });
-        self.state.saving = self.pending.changes.len();
+    /// Sends `edits` to the node, as a new change or to undo or repeat one.
+    pub(super) fn save(&mut self, edits: Prepared, origin: ChangeOrigin) {
+        let synced = edits.workspace_id().and_then(|it| self.node_state.workspaces.get(&it));
+        let Some(workspace) = synced.map(|it| &it.workspace) else { return };
+        let inverse = self.state.undo.inverse(workspace, edits.changes().edits());
+        let workspace = workspace.id;
+        self.state.undo.note_sent(workspace, edits.changes().edits());
+        let has_files = edits.changes().has_files();
+        let task = self.call(Save(edits));
+        self.pending.push_back(PendingChange { task, workspace, has_files, inverse, origin });
+        self.count_pending();
     }
 
-    pub(super) fn attach(&mut self, workspace: WorkspaceId, attached: AttachedFile) {
-        let task = self.call(Attach { workspace, attached });
-        self.pending.attachments.push(task);
-        self.state.attaching = self.pending.attachments.len();
+    fn count_pending(&mut self) {
+        self.state.saving = self.pending.len();
+        self.state.attaching = self.pending.iter().filter(|it| it.has_files).count();
     }
 
     /// Handles the replies that have arrived, and runs the undo and redo that had to wait for them.
@@ -91,11 +84,9 @@ impl App {
                 self.state.undo.extend_wait();
             }
         }
-        let mut failures = remove_finished(&mut self.pending.attachments);
-        self.state.attaching = self.pending.attachments.len();
-        failures.extend(remove_finished(&mut self.pending.unattended));
-        for failure in failures {
-            self.show_failure(&failure, now);
+        let ended: Vec<_> = self.unattended.extract_if(.., |it| !it.poll().is_running()).collect();
+        for failure in ended.iter().filter_map(Task::error) {
+            self.show_failure(failure, now);
         }
         self.restore_read_texts(now);
         self.report_exchange(now);
@@ -104,42 +95,40 @@ impl App {
 
     /// Handles the reply to the oldest pending change. Returns `false` if there is none yet.
     pub(super) fn finish_change(&mut self, now: f64) -> bool {
-        let changes = &mut self.pending.changes;
-        let Some(result) = changes.front_mut().and_then(|it| it.task.take()) else { return false };
-        let Some(PendingChange { workspace, origin, .. }) = changes.pop_front() else {
+        let Some(result) = self.pending.front_mut().and_then(|it| it.task.take()) else {
             return false;
         };
-        self.state.saving = changes.len();
-        self.state.undo.handle_reply();
-        let is_shown_by_page = match origin {
-            ChangeOrigin::Page(step, responder) => {
-                if let (Some(step), Ok(_)) = (step, &result) {
-                    self.state.undo.record_edit(step);
-                }
-                responder.is_some_and(|it| it.respond(result.clone()))
-            }
-            ChangeOrigin::Undo(Some(step)) if result.is_ok() => {
-                self.state.undo.record_undo(step);
-                false
-            }
-            ChangeOrigin::Redo(Some(step)) if result.is_ok() => {
-                self.state.undo.record_redo(step);
-                false
-            }
-            ChangeOrigin::Undo(_) | ChangeOrigin::Redo(_) => false,
+        let Some(PendingChange { workspace, inverse, origin, .. }) = self.pending.pop_front()
+        else {
+            return false;
         };
-        match result {
+        self.count_pending();
+        self.state.undo.handle_reply();
+        match &result {
             Ok(Committed { recovery_code: Some(text), .. }) => {
-                self.page_state.recovery_code = Task::Done(Ok(NewRecoveryCode { workspace, text }));
+                self.page_state.recovery_code =
+                    Task::Done(Ok(NewRecoveryCode { workspace, text: text.clone() }));
             }
             Ok(_) => {}
-            Err(failure) => {
+            Err(_) => {
                 self.restore_refused();
                 self.state.toasts.close_replaceable();
-                if !is_shown_by_page {
-                    self.show_failure(&failure, now);
+            }
+        }
+        let inverse = inverse.filter(|_| result.is_ok());
+        match (origin, result) {
+            (ChangeOrigin::Page(responder), result) => {
+                if let Some(step) = inverse {
+                    self.state.undo.record_edit(step);
+                }
+                responder.respond(result);
+            }
+            (ChangeOrigin::History(direction, subject), Ok(_)) => {
+                if let Some(step) = inverse {
+                    self.state.undo.record_reversal(direction, UndoStep { subject, ..step });
                 }
             }
+            (ChangeOrigin::History(..), Err(failure)) => self.show_failure(&failure, now),
         }
         true
     }
@@ -183,12 +172,6 @@ impl App {
     fn show_failure(&mut self, failure: &Advice, now: f64) {
         self.state.toasts.show(ToastKind::Error, &failure.headline, &failure.remedy, now);
     }
-}
-
-/// Removes the tasks that have ended, and returns the errors among their results.
-fn remove_finished<T>(tasks: &mut Vec<Task<T>>) -> Vec<Advice> {
-    let finished = tasks.extract_if(.., |it| !it.poll().is_running());
-    finished.filter_map(|it| it.error().cloned()).collect()
 }
 
 /// Returns a message about the changes that an exchange received and sent.

@@ -102,6 +102,7 @@ impl App {
             }
             thread::sleep(POLL_INTERVAL);
         }
+        self.page_context().advance_cases();
         editor::finish_tasks(&mut self.page_context().for_result());
         // The page Answer normally confirms sent answers in a later frame. There is none, so they
         // are confirmed here.

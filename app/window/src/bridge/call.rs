@@ -1,12 +1,10 @@
 //! Carries a request of any type to the node's thread, and its reply back to the [`Task`] that
 //! waits for it.
 
-use std::{any::Any, fmt, path::PathBuf, pin::Pin};
+use std::{any::Any, fmt, pin::Pin};
 
-use muster_core::text::advice::Advice;
-use muster_sync::node::NodeHandle;
+use muster_core::{text::advice::Advice, use_case::app_node::AppNode};
 
-use super::WakeWindow;
 use crate::task::{Responder, Task};
 
 /// A request to the node, as plain data. [`requests`](super::requests) lists all of them.
@@ -19,24 +17,7 @@ pub trait Request: fmt::Debug + Send + 'static {
     const IS_CHANGE: bool = false;
 
     /// Carries out the request, on the thread of the node.
-    fn run(
-        self,
-        context: RequestContext,
-    ) -> impl Future<Output = Result<Self::Reply, Advice>> + Send;
-}
-
-/// Everything that a running request can use.
-#[derive(Clone)]
-pub struct RequestContext {
-    pub(super) node: NodeHandle,
-    pub(super) data_dir: PathBuf,
-    pub(super) wake: WakeWindow,
-}
-
-impl fmt::Debug for RequestContext {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("RequestContext").field("data_dir", &self.data_dir).finish_non_exhaustive()
-    }
+    fn run(self, node: AppNode) -> impl Future<Output = Result<Self::Reply, Advice>> + Send;
 }
 
 /// A request with the responder of its task.
@@ -72,7 +53,7 @@ pub trait AnyCall: Any + fmt::Debug + Send {
     /// Returns [`Request::IS_CHANGE`].
     fn is_change(&self) -> bool;
     /// Carries out the request.
-    fn run(self: Box<Self>, context: RequestContext) -> RunningCall;
+    fn run(self: Box<Self>, node: AppNode) -> RunningCall;
     /// Ends the task with an error, without carrying out the request.
     fn refuse(self: Box<Self>, advice: Advice);
 }
@@ -82,10 +63,10 @@ impl<R: Request> AnyCall for Call<R> {
         R::IS_CHANGE
     }
 
-    fn run(self: Box<Self>, context: RequestContext) -> RunningCall {
+    fn run(self: Box<Self>, node: AppNode) -> RunningCall {
         let Self { request, responder } = *self;
         Box::pin(async move {
-            let result = request.run(context).await;
+            let result = request.run(node).await;
             let delivery: Delivery = Box::new(move || {
                 responder.respond(result);
             });

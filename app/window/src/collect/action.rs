@@ -5,6 +5,7 @@ use muster_base::ids::{InviteId, MemberId, NodeId, ReviewId};
 use muster_core::{
     navigation::screen::Screen,
     text::{i18n::tr, labels, refusal},
+    use_case::commands::RecordRequests,
 };
 use muster_model::{
     control::{Invite, op::RenameTarget},
@@ -18,7 +19,6 @@ use muster_sync::format::request_book::{AskedMember, RequestSettings};
 
 use super::{CollectDialog, PageState, add, questions::LeaveOutForm};
 use crate::{
-    bridge::requests::RecordRequests,
     collect::{
         ask::{self, data::RequestMedium},
         invite,
@@ -151,7 +151,7 @@ pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, PageState>, action
         CollectAction::LeaveOut => cx.page_state.page.leave_out = Some(LeaveOutForm::default()),
         CollectAction::AddAgain(guest) => {
             let name = labels::member_name(workspace, guest);
-            cx.commit(&AddGuest { name, dimensions: Vec::new() });
+            cx.apply(&AddGuest { name, dimensions: Vec::new() });
         }
         CollectAction::EndCollecting => cx.page_state.page.dialog = CollectDialog::End,
         CollectAction::EditReview => cx.route(Route::EditReview),
@@ -162,7 +162,7 @@ pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, PageState>, action
             cx.route(Route::AnswersOf(guest));
             cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(Screen::Answer)]);
         }
-        CollectAction::Submit(review) => cx.commit(&SubmitAnswers { review, guest: None }),
+        CollectAction::Submit(review) => cx.apply(&SubmitAnswers { review, guest: None }),
         CollectAction::Ask(medium, members) => ask::begin(ctx, cx, medium, members),
         CollectAction::ChooseReply => ask::choose_reply(ctx, cx),
         CollectAction::OpenFile => cx.route(Route::OpenFile),
@@ -170,17 +170,17 @@ pub(crate) fn perform(ctx: &Context, cx: &mut PageContext<'_, PageState>, action
         CollectAction::ReplaceInvitation(id, route) => add::replace_invitation(cx, id, route),
         CollectAction::Assign { member, dimensions } => {
             if let Some(review) = cx.review() {
-                cx.commit(&Assign::exactly(review, member, dimensions));
+                cx.apply(&Assign::exactly(review, member, dimensions));
             }
         }
         CollectAction::InviteAgain(id) => invite::invite_again(cx, &[id]),
         CollectAction::ChangeShare(member, share) => {
             if let Some(review) = cx.review() {
-                cx.commit(&workspace.change_share(review, member, &share));
+                cx.apply(&workspace.change_share(review, member, &share));
             }
         }
         CollectAction::InviteFor(id, share) => invite::change_share(cx, id, share),
-        CollectAction::Revoke(id) => cx.commit(&RevokeInvitation(id)),
+        CollectAction::Revoke(id) => cx.apply(&RevokeInvitation(id)),
         CollectAction::ClearAnswers(member) => cx.route(Route::ClearAnswers(member)),
         CollectAction::Rename(member) => {
             let name = labels::member_name(workspace, member);
@@ -233,7 +233,7 @@ pub(crate) fn record_contacts(
     if let Some(workspace) = cx.state.workspace
         && !asked.is_empty()
     {
-        let task = cx.call(RecordRequests {
+        let task = cx.start(RecordRequests {
             workspace,
             review,
             asked,

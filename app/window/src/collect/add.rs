@@ -10,8 +10,9 @@ use muster_core::{
     people::{
         add_people::{AddPeople, KnownPeople},
         team,
+        tickets::{MakeTickets, WantedInvitation},
     },
-    text::{advice::Advice, i18n::tr, labels},
+    text::{i18n::tr, labels},
     use_case::Doubt,
 };
 use muster_intake::ask::people_list;
@@ -34,14 +35,10 @@ use self::{row::AreaChoices, rows::ListView};
 use super::{
     PageState,
     data::{GUEST_ROUTES, route_label},
-    invite::{
-        self,
-        data::{WantedInvitation, ticket_terms},
-    },
+    invite,
 };
 use crate::{
     page::{PageContext, ShownReview, cautions, names},
-    state::undo::UndoStep,
     task::case_advice,
     theme,
     widgets::{
@@ -300,13 +297,14 @@ fn prepare_additions(
         } else {
             let invitee = Invitee::NewMember(form.list.role);
             let ticket = CreateTicket { invitee, name: person.name.clone(), dimensions };
-            let terms = ticket_terms(workspace, &ticket, cx.now)?;
-            invitations.push(WantedInvitation { recipient: person, terms });
+            let invitation = WantedInvitation::new(&ticket, cx.case_context())
+                .map_err(|err| case_advice(err).headline)?;
+            invitations.push(WantedInvitation { recipient: person, ..invitation });
         }
     }
     guests.routes = cx.review().map(|it| (it.id, routes));
     let preview = cx.preview(&AddPeople::new(workspace, guests.clone(), Vec::new()))?;
-    Ok(Additions { invitations, guests, doubts: preview.doubts })
+    Ok(Additions { invitations, guests, doubts: preview.doubts().to_vec() })
 }
 
 fn check_contacts(known: &KnownPeople, people: &[Contact]) -> Result<(), String> {
@@ -318,16 +316,8 @@ fn check_contacts(known: &KnownPeople, people: &[Contact]) -> Result<(), String>
 
 /// Makes the invitations. The guests are saved with them, so that cancelling adds no one.
 fn begin_inviting(cx: &mut PageContext<'_, PageState>, additions: Additions) {
-    let renames = names::confirm(cx);
-    match cx.prepare(&renames).and_then(|it| Ok(it.then(cx.prepare(&additions.guests)?))) {
-        Ok(changeset) => {
-            invite::begin(cx, additions.invitations);
-            cx.page_state.invite.undo =
-                cx.state.workspace.map(|it| UndoStep::for_people(it, changeset.edits()));
-            cx.page_state.invite.with = changeset;
-        }
-        Err(reason) => cx.show_failure(Advice::new(reason, "")),
-    }
+    let guests = (names::confirm(cx), additions.guests);
+    invite::begin(cx, MakeTickets::with_guests(additions.invitations, &guests, cx.case_context()));
 }
 
 fn save_own_address(cx: &mut PageContext<'_, PageState>, form: &AddForm) {

@@ -10,15 +10,15 @@ use muster_core::{
     next_step,
     setup::updates::describe_older_devices,
     text::{advice::Advice, i18n::tr, labels},
+    use_case::{Prepared, Saved},
 };
 use muster_model::{
     control::{ReviewState, op::Secrecy},
-    intent::{Caution, Changeset},
+    intent::Caution,
     review::Reveal,
     rights::Permission,
     snapshot::Review,
 };
-use muster_sync::node::command::Committed;
 
 use super::{
     PageState,
@@ -43,7 +43,7 @@ pub enum CollectDialog {
     /// Asks before the end of collecting.
     End,
     /// The reveal is being written. The next page is shown afterwards.
-    Ending(Task<Committed>),
+    Ending(Task<Saved>),
 }
 
 /// Draws the confirmation that is open, if one is.
@@ -67,7 +67,7 @@ fn draw_end_dialog(
     else {
         return CollectDialog::Closed;
     };
-    let changeset = cx.prepare(&Reveal { review: review.id });
+    let prepared = cx.prepare(&Reveal { review: review.id });
     let title = format!("{}?", data::ending_label(review));
     let (meaning, confirm) = match (review.state, review.secrecy) {
         (ReviewState::Closed, _) => (tr!("overview-reveal-means"), tr!("collect-show-now")),
@@ -78,13 +78,13 @@ fn draw_end_dialog(
         dialog::head(ui, &title, meaning);
         let mut warnings = Vec::new();
         if review.state == ReviewState::Open {
-            let cautions = changeset.as_ref().map_or_default(Changeset::cautions);
+            let cautions = prepared.as_ref().map_or_default(Prepared::cautions);
             warnings.extend(draw_participation(ui, cx, page, review, cautions));
         }
-        match &changeset {
-            Ok(changeset) => {
+        match &prepared {
+            Ok(prepared) => {
                 warnings
-                    .extend(changeset.cautions().iter().map(|it| describe_caution(workspace, it)));
+                    .extend(prepared.cautions().iter().map(|it| describe_caution(workspace, it)));
             }
             Err(reason) => drop(text::small(ui, reason)),
         }
@@ -92,14 +92,12 @@ fn draw_end_dialog(
         dialog::scrolled(ui, |ui| feedback::warnings(ui, warnings));
         let button = Button::primary(confirm)
             .ignores_enter()
-            .why_not(changeset.as_ref().err().map(String::as_str));
+            .why_not(prepared.as_ref().err().map(String::as_str));
         dialog::confirm(ui, button)
     });
-    match (result, changeset) {
+    match (result, prepared) {
         (DialogResult::Open, _) => CollectDialog::End,
-        (DialogResult::With(true), Ok(changeset)) => {
-            CollectDialog::Ending(cx.commit_task(changeset))
-        }
+        (DialogResult::With(true), Ok(prepared)) => CollectDialog::Ending(cx.start(prepared)),
         (DialogResult::With(_) | DialogResult::Dismissed, _) => CollectDialog::Closed,
     }
 }
@@ -148,10 +146,7 @@ fn draw_participation(
     warnings.into_iter().flatten().map(|it| Advice::new(it, "")).collect()
 }
 
-fn leave_when_written(
-    cx: &mut PageContext<'_, PageState>,
-    mut task: Task<Committed>,
-) -> CollectDialog {
+fn leave_when_written(cx: &mut PageContext<'_, PageState>, mut task: Task<Saved>) -> CollectDialog {
     match task.take() {
         None => return CollectDialog::Ending(task),
         Some(Err(failure)) => cx.show_failure(failure),

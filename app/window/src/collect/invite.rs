@@ -13,13 +13,17 @@ use egui::{Context, Ui};
 use muster_base::ids::{InviteId, MemberId};
 use muster_core::{
     import::file_kind::{FileKind, client_file_name},
-    people::{assignment, invitation, invite::InvitePerson},
+    people::{
+        assignment, invitation,
+        invite::InvitePerson,
+        tickets::{MakeTickets, WantedInvitation},
+    },
     text::{
         advice::Advice,
         i18n::{self, tr},
         labels::why_unusable,
-        refusal,
     },
+    use_case::{CaseError, commands::NoteHandouts},
 };
 use muster_intake::{
     ask::{outbox, request::RequestText},
@@ -27,8 +31,7 @@ use muster_intake::{
 };
 use muster_model::{
     content::edit::Contact,
-    intent::Changeset,
-    people::{CreateTicket, InviteGuest, Invitee, sharing::Share},
+    people::{CreateTicket, Invitee, sharing::Share},
     snapshot::Workspace,
 };
 use muster_report::profile::ProfileText;
@@ -39,12 +42,10 @@ use muster_sync::{
 
 use super::{PageState, SyncActivity};
 use crate::{
-    bridge::requests::{KeepEmailAddresses, MakeTickets, NoteHandouts},
     command::Effect,
     files,
     page::PageContext,
-    state::undo::UndoStep,
-    task::Task,
+    task::{Task, case_advice},
     theme::{self, icon},
     widgets::{
         Button,
@@ -52,7 +53,6 @@ use crate::{
         feedback, layout, people, text,
     },
 };
-use data::WantedInvitation;
 
 /// Width of the dialogs.
 const DIALOG_WIDTH: f32 = 520.0;
@@ -62,11 +62,7 @@ const DIALOG_WIDTH: f32 = 520.0;
 pub struct InviteState {
     way: way::WayQuestion,
     /// Invitations that wait until the way of exchange is chosen.
-    wanted: Vec<WantedInvitation>,
-    /// Edits that are saved with them.
-    pub(super) with: Changeset,
-    /// The step that undoes those edits, if the invitations add people.
-    pub(super) undo: Option<UndoStep>,
+    wanted: Option<MakeTickets>,
     /// Invitations that the node is writing.
     making: Vec<WantedInvitation>,
     /// Their tickets.
@@ -89,7 +85,7 @@ pub struct InviteState {
 impl InviteState {
     /// Returns whether a dialog is shown, or about to be.
     pub fn is_open(&self) -> bool {
-        !(self.wanted.is_empty() && self.making.is_empty() && self.shown.is_empty())
+        !(self.wanted.is_none() && self.making.is_empty() && self.shown.is_empty())
             || self.failure.is_some()
     }
 
@@ -107,39 +103,43 @@ pub(super) fn address_of(cx: &PageContext<'_, PageState>, name: &str) -> String 
 }
 
 /// Makes invitations. If the workspace has no way of exchange yet, the user chooses one first.
-pub fn begin(cx: &mut PageContext<'_, PageState>, wanted: Vec<WantedInvitation>) {
-    cx.page_state.invite.wanted = wanted;
-    cx.page_state.invite.with = Changeset::default();
-    cx.page_state.invite.undo = None;
+pub fn begin(cx: &mut PageContext<'_, PageState>, case: Result<MakeTickets, CaseError>) {
+    match case {
+        Ok(case) if case.invitations.is_empty() => {}
+        Ok(case) => cx.page_state.invite.wanted = Some(case),
+        Err(err) => cx.show_failure(Advice::new(case_advice(err).headline, "")),
+    }
+}
+
+/// Invites another device of `member`.
+pub fn invite_device(cx: &mut PageContext<'_, PageState>, member: MemberId) {
+    let case = MakeTickets::for_device(member, cx.case_context());
+    begin_for_member(cx, member, case);
 }
 
 /// Invites another device of the user.
 pub fn add_own_device(cx: &mut PageContext<'_, PageState>) {
-    let Some((workspace, me)) = cx.workspace().and_then(|it| Some((it, it.own_member()?))) else {
-        return;
-    };
-    let ticket = CreateTicket::for_device(me.id);
-    match data::ticket_terms(workspace, &ticket, cx.now) {
-        Ok(terms) => begin(cx, vec![WantedInvitation::for_device(terms)]),
-        Err(reason) => cx.show_failure(Advice::new(reason, "")),
+    if let Some(me) = cx.workspace().and_then(|it| it.me) {
+        invite_device(cx, me);
     }
 }
 
 /// Invites a guest to answer in Muster.
 pub(super) fn invite_guest(cx: &mut PageContext<'_, PageState>, guest: MemberId) {
-    let Some(workspace) = cx.workspace() else { return };
-    match InviteGuest(guest).prepare(&cx.intent_context(workspace)) {
-        Ok((terms, with)) => {
-            let mut wanted = WantedInvitation::for_device(terms);
-            if let Some((review, book)) = cx.review().zip(cx.page_state.page.requests.book.as_ref())
-            {
-                book.address(review.id, guest).clone_into(&mut wanted.recipient.address);
-            }
-            begin(cx, vec![wanted]);
-            cx.page_state.invite.with = with;
-        }
-        Err(refused) => cx.show_failure(Advice::new(refusal::headline(&refused), "")),
-    }
+    let case = MakeTickets::for_guest(guest, cx.case_context());
+    begin_for_member(cx, guest, case);
+}
+
+/// Begins `case`, with the address at which `member` was asked.
+fn begin_for_member(
+    cx: &mut PageContext<'_, PageState>,
+    member: MemberId,
+    case: Result<MakeTickets, CaseError>,
+) {
+    let asked = cx.review().zip(cx.page_state.page.requests.book.as_ref());
+    let address = asked.map_or("", |(review, book)| book.address(review.id, member));
+    let case = case.map(|it| it.addressed_to(address));
+    begin(cx, case);
 }
 
 /// Shows invitations again. If a ticket has expired, is no longer known or names an earlier way of
@@ -164,19 +164,19 @@ pub(crate) fn invite_again(cx: &mut PageContext<'_, PageState>, invitations: &[I
             name,
             dimensions: invite.dimensions.clone(),
         };
-        match data::ticket_terms(workspace, &ticket, cx.now) {
-            Ok(terms) => wanted.push(WantedInvitation { recipient, terms }),
-            Err(reason) => return cx.show_failure(Advice::new(reason, "")),
+        match WantedInvitation::new(&ticket, cx.case_context()) {
+            Ok(invitation) => wanted.push(WantedInvitation { recipient, ..invitation }),
+            Err(err) => return begin(cx, Err(err)),
         }
     }
     cx.page_state.invite.shown = usable;
-    begin(cx, wanted);
+    begin(cx, Ok(MakeTickets::new(workspace.id, wanted)));
 }
 
 /// Notes that the user has got the invitation `id`, to pass it on.
 fn note_handout(cx: &mut PageContext<'_, PageState>, id: InviteId) {
     if let Some(workspace) = cx.state.workspace {
-        cx.send(NoteHandouts { workspace, handouts: Handouts::of_invitation(id, cx.now) });
+        cx.run(NoteHandouts { workspace, handouts: Handouts::of_invitation(id, cx.now) });
     }
 }
 
@@ -185,15 +185,12 @@ pub(crate) fn change_share(cx: &mut PageContext<'_, PageState>, id: InviteId, sh
     let Some(workspace) = cx.workspace() else { return };
     let Some(name) = workspace.invites.get(&id).map(|it| it.name.clone()) else { return };
     let person = InvitePerson { name: name.clone(), role: None, share: Some(share) };
-    match person.prepare(&cx.intent_context(workspace)) {
-        Ok((terms, with)) => {
-            cx.show_done(tr!("collect-invitation-replaced", name = &name));
-            let recipient = Contact { address: address_of(cx, &name), name };
-            begin(cx, vec![WantedInvitation { recipient, terms }]);
-            cx.page_state.invite.with = with;
-        }
-        Err(refused) => cx.show_failure(Advice::new(refusal::headline(&refused), "")),
+    let case = MakeTickets::for_person(&person, cx.case_context())
+        .map(|it| it.addressed_to(&address_of(cx, &name)));
+    if case.is_ok() {
+        cx.show_done(tr!("collect-invitation-replaced", name = &name));
     }
+    begin(cx, case);
 }
 
 /// Draws the dialog that is open, whatever page is shown.
@@ -203,53 +200,30 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, activity: SyncActivi
     if !way::ask_if_needed(ui, cx, synced, activity) {
         return;
     }
-    if !cx.page_state.invite.wanted.is_empty() {
-        request_tickets(cx, &synced.workspace);
+    if let Some(mut case) = cx.page_state.invite.wanted.take() {
+        case.reply_to = cx.state.read_profile(ProfileText::Email);
+        cx.page_state.invite.making.clone_from(&case.invitations);
+        cx.page_state.invite.tickets = cx.start(case);
     }
     if cx.page_state.invite.tickets.poll().is_running() {
         return dialog::progress(ui, tr!("invite-letter"), tr!("invite-being-made"));
     }
-    receive_tickets(cx, &synced.workspace);
+    receive_tickets(cx);
     if cx.page_state.invite.is_open() {
         draw_invitations(ui, cx, synced);
     }
 }
 
-/// Writes the wanted invitations and their edits in one transaction.
-fn request_tickets(cx: &mut PageContext<'_, PageState>, workspace: &Workspace) {
-    let wanted = std::mem::take(&mut cx.page_state.invite.wanted);
-    let changeset = std::mem::take(&mut cx.page_state.invite.with);
-    let invitations = wanted.iter().map(|it| it.terms.clone()).collect();
-    cx.page_state.invite.making = wanted;
-    cx.page_state.invite.tickets =
-        cx.call(MakeTickets { workspace: workspace.id, changeset, invitations });
-}
-
-fn receive_tickets(cx: &mut PageContext<'_, PageState>, workspace: &Workspace) {
+fn receive_tickets(cx: &mut PageContext<'_, PageState>) {
     let state = &mut cx.page_state.invite;
     let making = std::mem::take(&mut state.making);
     match state.tickets.take() {
         Some(Ok(tickets)) => {
-            if let Some(mut step) = state.undo.take() {
-                step.add_invitations(&tickets);
-                cx.effects.push(Effect::RecordUndo(step));
-            }
-            let invitations = tickets.iter().map(|it| (it.invite_id(), None)).collect();
-            let handouts = Handouts { invitations, ..Handouts::default() };
-            let mut addresses = BTreeMap::new();
-            for (wanted, mut ticket) in making.into_iter().zip(tickets) {
-                ticket.reply_to = cx.state.read_profile(ProfileText::Email);
-                if !wanted.recipient.address.is_empty() {
-                    addresses.insert(wanted.terms.name, wanted.recipient.address.clone());
-                }
+            for (wanted, ticket) in making.into_iter().zip(tickets) {
                 state.shown.push(ticket.invite_id());
                 state.made.insert(ticket.invite_id(), (wanted.recipient, ticket));
             }
             cx.page_state.page.finish_adding();
-            cx.send(NoteHandouts { workspace: workspace.id, handouts });
-            if !addresses.is_empty() {
-                cx.send(KeepEmailAddresses { workspace: workspace.id, addresses });
-            }
         }
         Some(Err(failure)) => state.failure = Some(failure),
         None => {}

@@ -4,35 +4,28 @@ pub mod data;
 
 use egui::Ui;
 use muster_base::ids::MemberId;
-use muster_core::setup::updates::describe_older_devices;
 use muster_core::{
-    people::{erase_person::ErasePerson, make_owner::HandedOver},
+    people::{erase_person::ErasePerson, make_owner::HandedOver, tickets::MakeTickets},
+    setup::updates::describe_older_devices,
     text::{advice, i18n::tr, labels},
-    use_case::{Outcome, Preview},
+    use_case::{Prepared, Saved},
 };
 use muster_model::{
     control::op::Role,
-    intent::{Caution, Changeset, Intent},
-    people::{CreateTicket, InvitationTerms, MakeOwner, RemoveMember, RevokeDevice, SetRole},
+    intent::{Caution, Intent},
+    people::{MakeOwner, RemoveMember, RevokeDevice, SetRole},
     review::ClearAnswers,
-    snapshot::Workspace,
 };
-use muster_sync::node::command::{Committed, SyncSummary};
+use muster_sync::node::command::SyncSummary;
 
-use super::{
-    PageState,
-    invite::{
-        self,
-        data::{WantedInvitation, ticket_terms},
-    },
-};
+use super::{PageState, invite};
 use crate::{
     bridge::requests::SyncBeforeRemoval,
     command::Effect,
     page::PageContext,
     route::Route,
     state::toasts::ToastKind,
-    task::Task,
+    task::{Task, case_advice},
     theme::{self, icon},
     widgets::{
         Button,
@@ -45,8 +38,8 @@ use data::{MemberAction, MemberDialogTexts};
 /// Roles, those with the fewest rights first. Making an owner is an action of its own.
 const ROLES: [Role; 3] = [Role::Observer, Role::Respondent, Role::Facilitator];
 
-pub type HandoverTask = Task<Outcome<HandedOver>>;
-pub type LeavingTask = Task<Committed>;
+pub type HandoverTask = Task<HandedOver>;
+pub type LeavingTask = Task<Saved>;
 
 /// The open dialog, and its input.
 #[derive(Debug)]
@@ -61,12 +54,12 @@ pub struct MemberDialog {
     exchange: Task<Option<SyncSummary>>,
 }
 
-/// Request to the node that carries out an action.
+/// The use case that carries out an action.
 enum MemberRequest {
-    Commit(Changeset),
-    Erase(ErasePerson, Preview),
-    MakeOwner(MakeOwner, Changeset),
-    Ticket(InvitationTerms),
+    Plain(Prepared),
+    Erase(ErasePerson, Prepared),
+    MakeOwner(MakeOwner, Prepared),
+    Ticket(MemberId),
 }
 
 /// Draws the dialog while it is open.
@@ -81,14 +74,14 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     // performed it.
     let Some(mut texts) = MemberDialogTexts::new(workspace, open.action) else { return };
     open.takes_answers_out &= texts.answer_choice.is_some();
-    let request = open.prepare(cx, workspace);
+    let request = open.prepare(cx);
     let cautions = match &request {
-        Ok(MemberRequest::Commit(changeset) | MemberRequest::MakeOwner(_, changeset)) => {
-            changeset.cautions()
+        Ok(MemberRequest::Plain(prepared) | MemberRequest::MakeOwner(_, prepared)) => {
+            prepared.cautions()
         }
         Ok(MemberRequest::Erase(_, preview)) => {
-            texts.details.extend(preview.doubts.iter().map(|it| it.advice.headline.clone()));
-            preview.changeset.cautions()
+            texts.details.extend(preview.doubts().iter().map(|it| it.advice.headline.clone()));
+            preview.cautions()
         }
         Ok(MemberRequest::Ticket(_)) | Err(_) => &[],
     };
@@ -126,8 +119,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     });
     match (result, request) {
         (DialogResult::Open, _) if !has_withdrawn => cx.page_state.member_dialog = Some(open),
-        (DialogResult::With(true), Ok(MemberRequest::Commit(changeset))) if needs_file => {
-            cx.page_state.leaving = cx.commit_task(changeset);
+        (DialogResult::With(true), Ok(MemberRequest::Plain(prepared))) if needs_file => {
+            cx.page_state.leaving = cx.start(prepared);
         }
         (DialogResult::With(true), Ok(request)) => {
             send_request(cx, request);
@@ -161,21 +154,13 @@ fn offer_withdrawal(
 
 fn send_request(cx: &mut PageContext<'_, PageState>, request: MemberRequest) {
     match request {
-        MemberRequest::Commit(changeset) => cx.commit_confirmed(changeset),
-        MemberRequest::Erase(case, _) => drop(cx.run(case)),
+        MemberRequest::Plain(prepared) => cx.run(prepared),
+        MemberRequest::Erase(case, _) => cx.run(case),
         MemberRequest::MakeOwner(case, _) if case.to.is_none() => {
-            cx.page_state.handover = cx.run(case);
+            cx.page_state.handover = cx.start(case);
         }
-        MemberRequest::MakeOwner(case, _) => drop(cx.run(case)),
-        MemberRequest::Ticket(terms) => {
-            let mut wanted = WantedInvitation::for_device(terms);
-            if let Some((review, book)) = cx.review().zip(cx.page_state.page.requests.book.as_ref())
-                && let Some(member) = wanted.terms.member
-            {
-                book.address(review.id, member).clone_into(&mut wanted.recipient.address);
-            }
-            invite::begin(cx, vec![wanted]);
-        }
+        MemberRequest::MakeOwner(case, _) => cx.run(case),
+        MemberRequest::Ticket(member) => invite::invite_device(cx, member),
     }
 }
 
@@ -204,15 +189,11 @@ impl MemberDialog {
     }
 
     /// Returns the request for the current input, or the reason why it can't be confirmed.
-    fn prepare(
-        &self,
-        cx: &PageContext<'_, PageState>,
-        workspace: &Workspace,
-    ) -> Result<MemberRequest, String> {
+    fn prepare(&self, cx: &PageContext<'_, PageState>) -> Result<MemberRequest, String> {
         if let Some(reason) = cx.why_not(self.action.permission()) {
             return Err(reason);
         }
-        let commit = |intent: &dyn Intent| cx.prepare(intent).map(MemberRequest::Commit);
+        let commit = |intent: &dyn Intent| cx.prepare(intent).map(MemberRequest::Plain);
         match self.action {
             MemberAction::ChangeRole(member) => {
                 commit(&SetRole { member, role: self.role.ok_or(tr!("people-role-first"))? })
@@ -233,8 +214,9 @@ impl MemberDialog {
             }
             MemberAction::RevokeDevice(device) => commit(&RevokeDevice(device)),
             MemberAction::InviteBack(member) => {
-                let ticket = CreateTicket::for_device(member);
-                ticket_terms(workspace, &ticket, cx.now).map(MemberRequest::Ticket)
+                MakeTickets::for_device(member, cx.case_context())
+                    .map_err(|err| case_advice(err).headline)?;
+                Ok(MemberRequest::Ticket(member))
             }
         }
     }
@@ -300,7 +282,7 @@ impl MemberDialog {
         role: Role,
     ) {
         let why_not = match cx.prepare(&SetRole { member, role }) {
-            Ok(changeset) => changeset.is_empty().then(|| tr!("people-role-already").to_owned()),
+            Ok(prepared) => prepared.is_empty().then(|| tr!("people-role-already").to_owned()),
             Err(reason) => Some(reason),
         };
         let about = why_not.as_deref().unwrap_or(labels::role_means(role));

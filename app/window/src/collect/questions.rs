@@ -38,7 +38,7 @@ pub(super) fn draw_left_out(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, pa
                 let label = tr!("questions-ask-again");
                 let name = format!("{label}: {}", it.titles.join("; "));
                 if may_change && Button::link(label).name(&name).ui(ui).clicked() {
-                    cx.commit(&LeaveOut { review, questions: it.questions.clone(), reason: None });
+                    cx.apply(&LeaveOut { review, questions: it.questions.clone(), reason: None });
                 }
             });
         });
@@ -80,7 +80,7 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     });
     match result {
         DialogResult::Open => cx.page_state.page.leave_out = Some(form),
-        DialogResult::With(Some(intent)) => cx.commit(&intent),
+        DialogResult::With(Some(intent)) => cx.apply(&intent),
         DialogResult::With(None) | DialogResult::Dismissed => {}
     }
 }

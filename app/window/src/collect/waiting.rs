@@ -53,16 +53,16 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, item: &Waiting
     if let Some(intent) = item.subject.decline()
         && Button::secondary(decline).name(&name(decline)).why_not(why_not).ui(ui).clicked()
     {
-        cx.commit(&*intent);
+        cx.apply(&*intent);
     }
     if Button::secondary(accept).name(&name(accept)).why_not(why_not).ui(ui).clicked() {
         let intent = item.subject.accept();
         match cx.prepare(&*intent) {
             // The entry shows the words, which is all that the caution says.
-            Ok(changeset) if matches!(item.subject, WaitingSubject::Device { .. }) => {
-                cx.commit_confirmed(changeset);
+            Ok(prepared) if matches!(item.subject, WaitingSubject::Device { .. }) => {
+                cx.run(prepared);
             }
-            Ok(_) | Err(_) => cx.commit(&*intent),
+            Ok(_) | Err(_) => cx.apply(&*intent),
         }
     }
 }

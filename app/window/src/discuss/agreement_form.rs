@@ -67,7 +67,7 @@ impl CurrentQuestion<'_> {
 
     /// Returns the reason why `form` can't be recorded, if so.
     fn problem(&self, cx: &PageContext<'_, PageState>, form: &AgreementForm) -> Option<String> {
-        form.prepare(&cx.intent_context(cx.workspace()?), self.review, self.card).err()
+        form.prepare(cx.case_context(), self.review, self.card).err()
     }
 
     /// Returns whether no answer gives it a rating.
@@ -236,7 +236,7 @@ fn draw_details(
             if !card.recorded_agreements.is_empty()
                 && Button::secondary(tr!("agree-take-back")).ui(ui).clicked()
             {
-                cx.commit(&WithdrawAgreement {
+                cx.apply(&WithdrawAgreement {
                     review: question.review.id,
                     question: card.id.clone(),
                 });
@@ -324,7 +324,7 @@ fn draw_ask_menu(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: &No
                 .clicked()
             {
                 if !assign.add.is_empty() {
-                    cx.commit(&assign);
+                    cx.apply(&assign);
                 }
                 cx.route(Route::Ask(assign.member));
             }
@@ -460,8 +460,7 @@ fn record(
     question: &CurrentQuestion<'_>,
     form: &AgreementForm,
 ) {
-    let Some(context) = cx.workspace().map(|it| cx.intent_context(it)) else { return };
-    let Ok(changeset) = form.prepare(&context, question.review, question.card) else {
+    let Ok(prepared) = form.prepare(cx.case_context(), question.review, question.card) else {
         cx.page_state.page.asks_for_reason = true;
         return;
     };
@@ -469,7 +468,7 @@ fn record(
     if cx.page_state.page.comments.get(&question.place).is_some_and(|it| !it.trim().is_empty()) {
         add_comment(cx, &question.place);
     }
-    cx.commit_confirmed(changeset);
+    cx.run(prepared);
     cx.page_state.page.forms.remove(&question.place);
     go_to_question(cx, question.agenda.next_undecided());
 }
@@ -527,5 +526,5 @@ fn add_comment(cx: &mut PageContext<'_, PageState>, place: &AgreePlace) {
     if cx.prepare(&comment).is_ok() {
         cx.page_state.page.comments.remove(place);
     }
-    cx.commit(&comment);
+    cx.apply(&comment);
 }

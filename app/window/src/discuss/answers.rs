@@ -144,12 +144,7 @@ fn draw_quote_tick(
     let name = format!("{}: {text}", tr!("agree-quote"));
     tick.widget_info(|| WidgetInfo::selected(Role::CheckBox, true, is_quoted, &name));
     if let Some(review) = cx.review().filter(|_| tick.changed()) {
-        cx.commit(&PickQuotation {
-            review: review.id,
-            question: question.clone(),
-            text,
-            is_quoted,
-        });
+        cx.apply(&PickQuotation { review: review.id, question: question.clone(), text, is_quoted });
     }
 }
 

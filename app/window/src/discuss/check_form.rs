@@ -12,16 +12,15 @@ use muster_core::{
         i18n::tr,
         labels, refusal,
     },
+    use_case::{Prepared, Saved},
 };
 use muster_model::{
     content::check::{CheckLog, LoggedCheck},
     findings::{CheckRelation, RecordCheck},
-    intent::Changeset,
     rights::refusal::Refusal,
     snapshot::Workspace,
 };
 use muster_scoring::answer::{evidence::Evidence, judgement::CheckMethod};
-use muster_sync::node::command::Committed;
 use muster_system::local_time;
 use serde::{Deserialize, Serialize};
 
@@ -46,7 +45,7 @@ use crate::{
 pub struct CheckForms {
     /// The open form of each review. It stays until its check is on disk, or the user cancels.
     open: BTreeMap<ReviewId, (CheckForm, CheckFiles)>,
-    saving: Option<(ReviewId, Task<Committed>)>,
+    saving: Option<(ReviewId, Task<Saved>)>,
 }
 
 /// Input for a check. A new one has neither a level nor a relation to the others.
@@ -91,7 +90,7 @@ impl CheckForm {
         cx: &PageContext<'_, PageState>,
         review: ReviewId,
         files: &CheckFiles,
-    ) -> Result<Changeset, String> {
+    ) -> Result<Prepared, String> {
         let Self { question, level, method, seen, day, relation, removed } = self.clone();
         let level = level.ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))?;
         let date =
@@ -154,10 +153,10 @@ pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     };
     let title =
         if form.corrects().is_some() { tr!("agree-check-correct") } else { tr!("notes-check") };
-    let changeset = form.prepare(cx, review, &files);
+    let prepared = form.prepare(cx, review, &files);
     let is_saving = cx.page_state.page.checks.saving.is_some();
     let result = dialog::show(ui, title, theme::PAGE, |ui| {
-        if !form.seen.is_empty() && !changeset.as_ref().is_ok_and(Changeset::is_empty) {
+        if !form.seen.is_empty() && !prepared.as_ref().is_ok_and(Prepared::is_empty) {
             dialog::mark_stored_text(ui);
         }
         dialog::head(ui, title, tr!("notes-check-is-shared"));
@@ -165,14 +164,14 @@ pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             draw_fields(ui, cx, shown, &mut form);
             files.ui(ui);
         });
-        let why_not = changeset.as_ref().err().map(String::as_str);
+        let why_not = prepared.as_ref().err().map(String::as_str);
         dialog::confirm(ui, Button::primary(tr!("agree-check-save")).why_not(why_not))
     });
-    match (result, changeset) {
+    match (result, prepared) {
         (DialogResult::Open, _) => {}
         (DialogResult::With(true), _) if is_saving => {}
-        (DialogResult::With(true), Ok(changeset)) if !changeset.is_empty() => {
-            cx.page_state.page.checks.saving = Some((review, cx.commit_task(changeset)));
+        (DialogResult::With(true), Ok(prepared)) if !prepared.is_empty() => {
+            cx.page_state.page.checks.saving = Some((review, cx.start(prepared)));
         }
         (DialogResult::With(_) | DialogResult::Dismissed, _) => return,
     }

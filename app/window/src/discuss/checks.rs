@@ -153,7 +153,7 @@ fn draw_check(
             begin_correction(cx, logged);
         }
         if Button::link(tr!("agree-check-withdraw")).ui(ui).clicked() {
-            cx.commit(&WithdrawCheck { review: shown.review.id, id: logged.id });
+            cx.apply(&WithdrawCheck { review: shown.review.id, id: logged.id });
             cx.push_effect(Effect::ShowUndoable(
                 tr!("brief-check-withdrawn").to_owned(),
                 check.subject.clone(),

@@ -71,7 +71,7 @@ fn draw_case(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, case: &ConflictCa
                 && let Some(keep) = &value.keep
             {
                 cx.page_state.conflicts.settled.insert(0, SettledConflict::new(case, index));
-                cx.commit(keep);
+                cx.apply(keep);
             }
         }
         layout::rule(ui);

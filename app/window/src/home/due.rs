@@ -161,15 +161,11 @@ fn act_on(cx: &mut PageContext<'_, HomeState>, item: &DatedItem) {
 }
 
 fn mark_done(cx: &mut PageContext<'_, HomeState>, item: &DatedItem, action: ActionId) {
-    let Some(synced) = cx.node_state.workspaces.get(&item.workspace) else { return };
-    if let Some(reason) = cx.state.read_only.as_ref().or(synced.sync.read_only.as_ref()) {
-        return cx.show_warning(tr!("shell-no-change"), reason);
-    }
     let state = ActionState::Done(Some(local_time::local_day(cx.now)));
     let change = SetActionState { review: item.review, action, state };
-    match cx.prepare_in(&synced.workspace, &change) {
-        Ok(changeset) => {
-            cx.commit_confirmed(changeset);
+    match cx.prepare_in(item.workspace, &change) {
+        Ok(prepared) => {
+            cx.run(prepared);
             cx.push_effect(Effect::ShowUndoable(
                 tr!("home-marked-done", title = &item.title),
                 String::new(),

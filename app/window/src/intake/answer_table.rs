@@ -18,7 +18,7 @@ use muster_core::{
     navigation::screen::Screen,
     setup::{defaults, library},
     text::{advice, day::parse_relative_day, i18n::tr},
-    use_case::{Outcome, Preview},
+    use_case::Prepared,
 };
 use muster_formats::SourceFile;
 use muster_intake::response;
@@ -58,7 +58,7 @@ struct ImportForm {
     date: String,
     title: String,
     checked: Option<CheckedImport>,
-    saving: Task<Outcome<TableRead>>,
+    saving: Task<TableRead>,
 }
 
 /// A preview with its inputs. Preparing thousands of answers is too slow for every frame.
@@ -66,7 +66,7 @@ struct ImportForm {
 struct CheckedImport {
     table: Arc<TableImport>,
     workspace: Arc<Workspace>,
-    preview: Result<Preview, String>,
+    preview: Result<Prepared, String>,
 }
 
 impl AnswerTableState {
@@ -188,9 +188,9 @@ pub fn finish_tasks(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
     }
     match cx.page_state.answer_table.form.as_mut().and_then(|it| it.saving.take()) {
         None => {}
-        Some(Ok(outcome)) => {
+        Some(Ok(read)) => {
             cx.page_state.answer_table.form = None;
-            show_imported(cx, outcome.facts.review);
+            show_imported(cx, read.review);
         }
         Some(Err(failure)) => cx.show_failure(failure),
     }
@@ -228,7 +228,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             draw_review_fields(ui, &mut form.date, &mut form.title, today);
         }
         if let Ok(preview) = preview {
-            cautions::draw_doubts(ui, workspace, preview.changeset.cautions(), &[]);
+            cautions::draw_doubts(ui, workspace, preview.cautions(), &[]);
         }
     });
 
@@ -314,9 +314,9 @@ impl ImportForm {
     fn save(&mut self, cx: &mut PageContext<'_, PageState>, workspace: &Workspace) {
         let table = Arc::clone(self.page.mapper());
         if table.purpose() != TableUse::EarlierReview {
-            self.saving = cx.run(RecordTable { table });
+            self.saving = cx.start(RecordTable { table });
         } else if let Ok(case) = self.earlier_review(cx, workspace) {
-            self.saving = cx.run(case);
+            self.saving = cx.start(case);
         }
     }
 }

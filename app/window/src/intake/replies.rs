@@ -15,7 +15,6 @@ use egui::{RichText, Ui};
 use muster_core::{
     navigation::screen::Screen,
     text::{advice::Advice, i18n::tr},
-    use_case::Outcome,
 };
 use muster_intake::response::{ReceivedResponse, describe, record::RecordReplies, waiting};
 use muster_model::{
@@ -66,7 +65,7 @@ pub struct RepliesState {
     shows_all_questions: bool,
     shows_whole_text: bool,
     attaches_originals: bool,
-    recording: Task<Outcome<()>>,
+    recording: Task<()>,
     /// The replies that `recording` writes.
     recorded: Option<RecordReplies>,
     opening: Task<DecryptedCopy, String>,
@@ -148,10 +147,6 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
             state.responses.extend(recorded.left_over());
             state.preview = None;
             state.start_at_top();
-            if let Some(workspace) = cx.state.workspace.filter(|_| state.attaches_originals) {
-                let originals = recorded.answers.originals().into_iter();
-                cx.effects.extend(originals.map(|it| Effect::Attach(workspace, it)));
-            }
             for response in recorded.answers.responses.iter().map(|it| &it.response) {
                 cx.route(Route::NoteStates(response.review, response.state_changes()));
             }
@@ -248,7 +243,9 @@ fn record_sender(
 
 fn record(cx: &mut PageContext<'_, PageState>, replies: RecordReplies) {
     if !cx.page_state.replies.recording.is_running() {
-        cx.page_state.replies.recording = cx.run(replies.clone());
+        let attaches_originals = cx.page_state.replies.attaches_originals;
+        cx.page_state.replies.recording =
+            cx.start(RecordReplies { attaches_originals, ..replies.clone() });
         cx.page_state.replies.recorded = Some(replies);
     }
 }

@@ -3,12 +3,15 @@
 
 use egui::Ui;
 use muster_base::names::is_same_name;
-use muster_core::text::{
-    advice::Advice,
-    i18n::{Locale, tr, with_locale},
+use muster_core::{
+    text::{
+        advice::Advice,
+        i18n::{Locale, tr, with_locale},
+    },
+    use_case::Saved,
 };
 use muster_model::{control::op::RenameTarget, review::Rename, snapshot::Workspace};
-use muster_sync::node::{command::Committed, state::NodeState};
+use muster_sync::node::state::NodeState;
 
 use super::PageContext;
 use crate::{task::Task, theme, widgets::field};
@@ -112,13 +115,13 @@ pub fn confirm<D>(cx: &mut PageContext<'_, D>) -> Vec<Rename> {
 
 /// Saves the names like [`save`], for a caller that has to wait for them. The task is idle if there
 /// are none to save.
-pub fn save_with_task<D>(cx: &mut PageContext<'_, D>) -> Task<Committed> {
+pub fn save_with_task<D>(cx: &mut PageContext<'_, D>) -> Task<Saved> {
     let names = confirm(cx);
     if names.is_empty() {
         return Task::Idle;
     }
     match cx.prepare(&names) {
-        Ok(changeset) => cx.commit_task(changeset),
+        Ok(prepared) => cx.start(prepared),
         Err(reason) => {
             cx.show_failure(Advice::new(tr!("shell-no-change"), reason));
             Task::Idle

@@ -3,12 +3,15 @@
 use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
-use muster_core::{import::file_kind::client_file_name, setup::safety, text::i18n::tr};
+use muster_core::{
+    import::file_kind::client_file_name, setup::safety, text::i18n::tr,
+    use_case::commands::EraseRecoveryCode,
+};
 use muster_sync::{format::keys::identity::RecoverySecret, node::state::SyncedWorkspace};
 use muster_system::decrypted_copies::DecryptedCopy;
 
 use crate::{
-    bridge::requests::{EraseRecoveryCode, ReadKeptCode},
+    bridge::requests::ReadKeptCode,
     command::{Effect, Effects},
     files,
     page::PageContext,
@@ -210,7 +213,7 @@ impl CodeDialog {
             }
         });
         match result {
-            DialogResult::With(true) => self.erasing = cx.call(EraseRecoveryCode { workspace }),
+            DialogResult::With(true) => self.erasing = cx.start(EraseRecoveryCode { workspace }),
             DialogResult::With(false) | DialogResult::Dismissed if can_wait => return result,
             DialogResult::Open | DialogResult::With(false) | DialogResult::Dismissed => {}
         }

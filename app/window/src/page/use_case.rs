@@ -1,13 +1,13 @@
-//! Runs whole use cases across frames. A page starts one, and gets a [`Task`] with its outcome.
+//! Runs use cases across frames. A page starts one, and can keep a [`Task`] for its end.
 
 use std::{fmt::Debug, mem, sync::Arc};
 
-use muster_base::ids::{EnvelopeId, WorkspaceId};
+use muster_base::ids::WorkspaceId;
 use muster_core::{
     text::{advice::Advice, i18n::tr},
-    use_case::{CaseContext, FollowUp, Outcome, Preview, UseCase},
+    use_case::{CaseContext, FollowUp, Outcome, Prepared, UseCase},
 };
-use muster_model::intent::Changeset;
+use muster_model::intent::Intent;
 use muster_sync::node::command::Committed;
 
 use super::PageContext;
@@ -27,18 +27,20 @@ struct RunningCase<C: UseCase> {
     case: Arc<C>,
     workspace: Option<WorkspaceId>,
     /// The edits, until they are sent to the node.
-    changeset: Changeset,
+    edits: Option<Prepared>,
     work: Task<C::Done>,
     saving: Task<Committed>,
-    responder: Responder<Outcome<C::Facts>>,
-    display: OutcomeDisplay,
+    page: WaitingPage<C::Facts>,
 }
 
-/// The place where an outcome is shown.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum OutcomeDisplay {
-    Message,
-    Page,
+/// What the page that started a use case waits for. It shows a failure itself, unless it has
+/// dropped its task.
+#[derive(Debug)]
+enum WaitingPage<F> {
+    Nothing,
+    Facts(Responder<F>),
+    /// The page shows the outcome, in place of a message.
+    Outcome(Responder<Outcome<F>>),
 }
 
 trait AnyCase: Debug {
@@ -48,64 +50,140 @@ trait AnyCase: Debug {
 
 impl<C: UseCase> AnyCase for RunningCase<C> {
     fn advance(mut self: Box<Self>, cx: &mut PageContext<'_, ()>) -> Option<Box<dyn AnyCase>> {
-        // Edits, undo and messages belong to the workspace shown.
-        let is_hidden = self.workspace.is_some() && self.workspace != cx.state.workspace;
-        if is_hidden || self.work.poll().is_running() || self.saving.poll().is_running() {
+        if self.work.poll().is_running() || self.saving.poll().is_running() {
             return Some(self);
         }
-        if self.work.value().is_some() && !self.changeset.is_empty() {
-            self.saving = cx.commit_task(mem::take(&mut self.changeset));
+        if self.work.value().is_some()
+            && let Some(edits) = self.edits.take().filter(|it| !it.is_empty())
+        {
+            let (saving, responder) = Task::start();
+            self.saving = saving;
+            cx.push_effect(Effect::Save(edits, responder));
+            return Some(self);
+        }
+        // A message and its Undo belong to the workspace shown. A failure can't wait for that.
+        let is_hidden = self.workspace.is_some() && self.workspace != cx.state.workspace;
+        if is_hidden && self.work.error().is_none() && self.saving.error().is_none() {
             return Some(self);
         }
         let result = self.work.take()?.and_then(|done| {
-            let saved: Vec<EnvelopeId> =
-                self.saving.take().transpose()?.unwrap_or_default().envelopes;
-            self.case.outcome(cx.case_context(self.workspace), done, &saved).map_err(case_advice)
+            let saved = self.saving.take().transpose()?.unwrap_or_default().envelopes;
+            let context = CaseContext { workspace: self.workspace, ..cx.case_context() };
+            self.case.outcome(context, done, &saved).map_err(case_advice)
         });
-        let is_message = result.is_ok() && self.display == OutcomeDisplay::Message;
-        let message = result.as_ref().map(|it| cx.outcome_message(it)).map_err(Advice::clone);
-        if !self.responder.respond(result) || is_message {
-            match message {
-                Ok(effect) => cx.push_effect(effect),
-                Err(failure) => cx.show_failure(failure),
+        cx.effects
+            .extend(result.as_ref().ok().and_then(|it| it.undo.clone()).map(Effect::RecordUndo));
+        let message = match &result {
+            Ok(outcome) if outcome.headline.is_empty() => None,
+            Ok(outcome) => Some(cx.outcome_message(outcome)),
+            Err(Advice { headline, remedy }) => {
+                Some(Effect::ShowMessage(ToastKind::Error, headline.clone(), remedy.clone()))
             }
+        };
+        let has_failed = result.is_err();
+        let is_shown_by_page = match self.page {
+            WaitingPage::Nothing => false,
+            WaitingPage::Facts(page) => page.respond(result.map(|it| it.facts)) && has_failed,
+            WaitingPage::Outcome(page) => page.respond(result),
+        };
+        if !is_shown_by_page {
+            cx.effects.extend(message);
         }
         None
     }
 }
 
 impl<'a, D> PageContext<'a, D> {
-    /// Returns the doubts and edits of a use case. The error is the reason for a disabled control.
-    pub fn preview<C: UseCase>(&self, case: &C) -> Result<Preview, String> {
-        let read_only =
-            if C::NEEDS_WORKSPACE { self.read_only() } else { self.state.read_only.as_deref() };
-        if C::IS_CHANGE
-            && let Some(reason) = read_only
-        {
-            return Err(reason.to_owned());
+    /// Returns the use case of a plain intent in the workspace shown. The error is the reason for a
+    /// disabled control.
+    pub fn prepare(&self, intent: &dyn Intent) -> Result<Prepared, String> {
+        match self.state.workspace {
+            Some(id) => self.prepare_in(id, intent),
+            None => Err(tr!("command-why-workspace-first").to_owned()),
         }
-        case.preview(self.case_context(self.state.workspace))
+    }
+
+    /// Like [`Self::prepare`], in a workspace that needn't be the one shown.
+    pub fn prepare_in(&self, id: WorkspaceId, intent: &dyn Intent) -> Result<Prepared, String> {
+        self.check_writable(Some(id))?;
+        Prepared::of_intent(intent, self.case_context().within(id))
             .map_err(|err| case_advice(err).headline)
     }
 
-    /// Carries out a use case whose doubts the page has shown. A refusal and the outcome are shown
-    /// as messages. So is a failure, unless the page keeps the task.
-    pub fn run<C: UseCase>(&mut self, case: C) -> Task<Outcome<C::Facts>> {
-        self.start(case, OutcomeDisplay::Message)
+    /// Returns the doubts and edits of a use case. The error is the reason for a disabled control.
+    pub fn preview<C: UseCase>(&self, case: &C) -> Result<Prepared, String> {
+        if C::IS_CHANGE {
+            self.check_writable(
+                case.workspace().or(self.state.workspace).filter(|_| C::NEEDS_WORKSPACE),
+            )?;
+        }
+        Prepared::of(case, self.case_context()).map_err(|err| case_advice(err).headline)
     }
 
-    /// Like [`Self::run`], for a page that shows the outcome itself.
+    fn check_writable(&self, workspace: Option<WorkspaceId>) -> Result<(), String> {
+        let synced = workspace.and_then(|it| self.node_state.workspaces.get(&it));
+        let reason =
+            self.state.read_only.as_ref().or(synced.and_then(|it| it.sync.read_only.as_ref()));
+        reason.cloned().map_or(Ok(()), Err)
+    }
+
+    /// Carries out a plain intent in the workspace shown. A refusal is shown as a message; cautions
+    /// open a dialog first.
+    pub fn apply(&mut self, intent: &dyn Intent) {
+        self.run_or_ask(self.prepare(intent));
+    }
+
+    /// Like [`Self::apply`], in a workspace that needn't be shown any more.
+    pub fn apply_in(&mut self, id: WorkspaceId, intent: &dyn Intent) {
+        self.run_or_ask(self.prepare_in(id, intent));
+    }
+
+    /// Like [`Self::apply`], and offers to undo it in a message that says `done`.
+    pub fn apply_undoable(&mut self, intent: &dyn Intent, done: &str, subject: &str) {
+        let prepared = self.prepare(intent);
+        let is_immediate =
+            prepared.as_ref().is_ok_and(|it| !it.is_empty() && it.cautions().is_empty());
+        self.run_or_ask(prepared);
+        if is_immediate {
+            self.push_effect(Effect::ShowUndoable(done.to_owned(), subject.to_owned()));
+        }
+    }
+
+    fn run_or_ask(&mut self, prepared: Result<Prepared, String>) {
+        match prepared {
+            Ok(prepared) if prepared.cautions().is_empty() => self.run(prepared),
+            Ok(prepared) => self.shared.cautions.0 = Some(prepared),
+            Err(reason) => self.show_warning(tr!("shell-no-change"), &reason),
+        }
+    }
+
+    /// Carries out a use case whose doubts the page has shown. A refusal, a failure and the outcome
+    /// are shown as messages.
+    pub fn run<C: UseCase>(&mut self, case: C) {
+        self.begin_case(case, WaitingPage::Nothing);
+    }
+
+    /// Like [`Self::run`], for a page that waits for the facts, and shows a failure itself.
     #[must_use]
-    pub fn run_quietly<C: UseCase>(&mut self, case: C) -> Task<Outcome<C::Facts>> {
-        self.start(case, OutcomeDisplay::Page)
+    pub fn start<C: UseCase>(&mut self, case: C) -> Task<C::Facts> {
+        let (task, responder) = Task::start();
+        if self.begin_case(case, WaitingPage::Facts(responder)) { task } else { Task::Idle }
     }
 
-    fn start<C: UseCase>(&mut self, case: C, display: OutcomeDisplay) -> Task<Outcome<C::Facts>> {
-        let changeset = match self.preview(&case) {
-            Ok(preview) => preview.changeset,
+    /// Like [`Self::start`], for a page that also shows the outcome itself.
+    #[must_use]
+    pub fn start_quietly<C: UseCase>(&mut self, case: C) -> Task<Outcome<C::Facts>> {
+        let (task, responder) = Task::start();
+        if self.begin_case(case, WaitingPage::Outcome(responder)) { task } else { Task::Idle }
+    }
+
+    /// Returns `false` if `case` is refused. Edits without work are sent in this frame, in order.
+    fn begin_case<C: UseCase>(&mut self, case: C, page: WaitingPage<C::Facts>) -> bool {
+        let edits = match self.preview(&case) {
+            Ok(edits) => edits,
             Err(reason) => {
                 self.show_warning(tr!("shell-no-change"), &reason);
-                return Task::Idle;
+                return false;
             }
         };
         let case = Arc::new(case);
@@ -113,18 +191,16 @@ impl<'a, D> PageContext<'a, D> {
             Some(done) => Task::Done(Ok(done)),
             None => self.call(Run(Arc::clone(&case))),
         };
-        let workspace = if C::NEEDS_WORKSPACE { self.state.workspace } else { None };
-        let (task, responder) = Task::start();
+        let workspace = edits.workspace_id();
         self.advance_case(Box::new(RunningCase {
             case,
             workspace,
-            changeset,
+            edits: Some(edits),
             work,
             saving: Task::Idle,
-            responder,
-            display,
+            page,
         }));
-        task
+        true
     }
 
     /// Takes the next step of each running use case. The shell calls it before every frame.
@@ -158,7 +234,8 @@ impl<'a, D> PageContext<'a, D> {
         }
     }
 
-    fn case_context(&self, workspace: Option<WorkspaceId>) -> CaseContext<'a> {
-        CaseContext { node_state: self.node_state, workspace, now: self.now }
+    /// Returns the context of a use case in the workspace shown.
+    pub fn case_context(&self) -> CaseContext<'a> {
+        CaseContext { node_state: self.node_state, workspace: self.state.workspace, now: self.now }
     }
 }

@@ -16,6 +16,7 @@ use muster_core::{
         labels,
         money::{default_currency, format_money, parse_typed_money},
     },
+    use_case::Prepared,
 };
 use muster_model::{
     content::{
@@ -23,14 +24,13 @@ use muster_model::{
         finding::FindingEntry,
     },
     findings::ChangeFinding,
-    intent::{Changeset, Intent},
+    intent::Intent,
     plan::CommentOnAction,
 };
 use muster_sync::format::randomness::new_action_id;
 
 use super::{PageState, RowId, calendar::Calendar, grid};
 use crate::{
-    command::Effect,
     page::{PageContext, ShownReview},
     theme,
     widgets::{
@@ -203,22 +203,18 @@ impl<'a> Rows<'a, '_> {
     /// Stores all suggested owners and dates, as one step to undo.
     pub(super) fn accept_suggestions(&mut self) {
         let changes = accept_suggestions(self.view, self.suggestions);
-        self.commit(&changes, tr!("plan-suggestions-confirmed"), "");
+        self.apply(&changes, tr!("plan-suggestions-confirmed"), "");
     }
 
     /// Carries out `intent`, and offers to undo it in a message.
-    pub(super) fn commit(&mut self, intent: &dyn Intent, headline: &str, subject: &str) {
+    pub(super) fn apply(&mut self, intent: &dyn Intent, headline: &str, subject: &str) {
         self.hold_rows();
-        let is_change = self.cx.prepare(intent).is_ok_and(|it| !it.is_empty());
-        self.cx.commit(intent);
-        if is_change {
-            self.cx.push_effect(Effect::ShowUndoable(headline.to_owned(), subject.to_owned()));
-        }
+        self.cx.apply_undoable(intent, headline, subject);
     }
 
     /// Sets a field of `action`, and offers to undo that.
     pub(super) fn set(&mut self, action: &PlanAction, entry: ActionEntry, headline: &str) {
-        self.commit(&self.view.change_action(action.id, vec![entry]), headline, &action.title);
+        self.apply(&self.view.change_action(action.id, vec![entry]), headline, &action.title);
     }
 
     /// Draws the text of `cell`, or its editor.
@@ -364,7 +360,7 @@ impl<'a> Rows<'a, '_> {
             self.begin_edit(&Cell::Action(action.id, TypedField::Owner), outsider_name(action));
         }
         if owner != action.owner {
-            self.cx.commit(&self.view.change_action(action.id, vec![ActionEntry::Owner(owner)]));
+            self.cx.apply(&self.view.change_action(action.id, vec![ActionEntry::Owner(owner)]));
         }
     }
 
@@ -563,14 +559,14 @@ impl<'a> Rows<'a, '_> {
             return;
         }
         match self.prepare_edit(cell, &edit) {
-            Ok(changeset) => self.cx.commit_confirmed(changeset),
+            Ok(prepared) => self.cx.run(prepared),
             Err(problem) => {
                 self.edits().insert(cell.clone(), CellEdit { problem: Some(problem), ..edit });
             }
         }
     }
 
-    fn prepare_edit(&self, cell: &Cell, edit: &CellEdit) -> Result<Changeset, String> {
+    fn prepare_edit(&self, cell: &Cell, edit: &CellEdit) -> Result<Prepared, String> {
         let text = edit.typed.trim().to_owned();
         let (id, field) = match cell.clone() {
             Cell::Action(id, field) => (id, field),
@@ -596,12 +592,9 @@ impl<'a> Rows<'a, '_> {
                 ActionEntry::Cost(parse_typed_money(&text, default_currency(self.plan()).as_ref())?)
             }
             TypedField::Comment => {
-                let taken = self.cx.prepare(&self.view.change_action(id, Vec::new()))?;
-                return Ok(taken.then(self.cx.prepare(&CommentOnAction {
-                    assessment: self.view.assessment,
-                    action: id,
-                    text,
-                })?));
+                let comment =
+                    CommentOnAction { assessment: self.view.assessment, action: id, text };
+                return self.cx.prepare(&(self.view.change_action(id, Vec::new()), comment));
             }
         };
         let mut entries = vec![entry];

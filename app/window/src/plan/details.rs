@@ -188,7 +188,7 @@ impl Rows<'_, '_> {
                     reason: String::new(),
                 };
                 if self.cx.prepare(&intent).is_ok() {
-                    self.commit(&intent, headline, &finding.title);
+                    self.apply(&intent, headline, &finding.title);
                 } else {
                     self.cx.page_state.page.dialog = Some(StateDialog::withdrawal(finding));
                 }
@@ -259,7 +259,7 @@ impl Rows<'_, '_> {
             for row in findings {
                 if picker::list_entry(ui, false, &row.finding.title).clicked() {
                     let change = self.view.change_action(action.id, row.finding.link_entries());
-                    self.commit(&change, tr!("plan-moved"), &action.title);
+                    self.apply(&change, tr!("plan-moved"), &action.title);
                 }
             }
         });

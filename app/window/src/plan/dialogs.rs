@@ -145,7 +145,7 @@ impl Rows<'_, '_> {
             None => Some(tr!("labels-day-wrong").to_owned()),
         };
         if dialog::confirm(ui, Button::primary(tr!("files-save")).why_not(why_not.as_deref()))? {
-            self.commit(&intent, tr!("board-accepted"), &finding.title);
+            self.apply(&intent, tr!("board-accepted"), &finding.title);
         }
         Some(())
     }
@@ -169,7 +169,7 @@ impl Rows<'_, '_> {
             ui,
             Button::primary(tr!("agree-check-withdraw")).why_not(why_not.as_deref()),
         )? {
-            self.commit(&intent, tr!("brief-check-withdrawn"), &finding.title);
+            self.apply(&intent, tr!("brief-check-withdrawn"), &finding.title);
         }
         Some(())
     }
@@ -202,7 +202,7 @@ impl Rows<'_, '_> {
             PostponeCheck { review: self.shown.review.id, id: row.finding.id.clone() };
         let intents: Vec<Box<dyn Intent>> =
             vec![Box::new(self.view.report_done(row)), Box::new(postponement)];
-        self.commit(&intents, tr!("plan-reported-done"), &row.finding.title);
+        self.apply(&intents, tr!("plan-reported-done"), &row.finding.title);
     }
 
     fn draw_retest(
@@ -259,7 +259,7 @@ impl Rows<'_, '_> {
                 };
                 let why_not = check.clone().and_then(|_| self.cx.prepare(&intent)).err();
                 if button.why_not(why_not.as_deref()).ui(ui).clicked() {
-                    self.commit(&intent, label, title);
+                    self.apply(&intent, label, title);
                     return Some(());
                 }
             }

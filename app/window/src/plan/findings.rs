@@ -300,7 +300,7 @@ impl<'a> Rows<'a, '_> {
 
     pub(super) fn change_finding(&mut self, finding: &BriefFinding, entry: FindingEntry) {
         self.hold_rows();
-        self.cx.commit(&ChangeFinding {
+        self.cx.apply(&ChangeFinding {
             review: self.shown.review.id,
             id: finding.id.clone(),
             entries: vec![entry],
@@ -310,7 +310,7 @@ impl<'a> Rows<'a, '_> {
     pub(super) fn set_state(&mut self, finding: &BriefFinding, state: FindingState) {
         let headline =
             if state.is_open() { tr!("plan-reopened") } else { labels::finding_state(state) };
-        self.commit(
+        self.apply(
             &SetFindingState::new(self.shown.review.id, finding.id.clone(), state),
             headline,
             &finding.title,
@@ -423,7 +423,7 @@ impl<'a> Rows<'a, '_> {
 
     pub(super) fn set_action_state(&mut self, action: &PlanAction, state: ActionState) {
         let intent = SetActionState { review: self.shown.review.id, action: action.id, state };
-        self.commit(&intent, &labels::capitalize(labels::status(state)), &action.title);
+        self.apply(&intent, &labels::capitalize(labels::status(state)), &action.title);
     }
 }
 

@@ -66,7 +66,7 @@ impl Rows<'_, '_> {
         for interval in ReviewInterval::ALL {
             let label = labels::review_interval(interval);
             if picker::list_entry(ui, interval == current, label).clicked() {
-                self.commit(&SetInterval { assessment, interval }, tr!("plan-interval"), label);
+                self.apply(&SetInterval { assessment, interval }, tr!("plan-interval"), label);
             }
         }
     }
@@ -99,7 +99,7 @@ impl Rows<'_, '_> {
         for offer in offered_routines(framework, self.plan()) {
             if picker::list_entry(ui, false, framework.localized(&offer.text)).clicked() {
                 match AddAction::new(self.view, routine_entries(framework, offer, due)) {
-                    Ok(case) => drop(self.cx.run(case)),
+                    Ok(case) => self.cx.run(case),
                     Err(err) => self.cx.show_failure(case_advice(err)),
                 }
             }
@@ -199,7 +199,7 @@ impl Rows<'_, '_> {
         match (result, form.intent(self.view)) {
             (DialogResult::Open, _) => self.cx.page_state.page.completion = Some(form),
             (DialogResult::With(true), Ok(intent)) => {
-                self.commit(&intent, tr!("plan-stand-done"), &routine.title);
+                self.apply(&intent, tr!("plan-stand-done"), &routine.title);
             }
             (DialogResult::With(_) | DialogResult::Dismissed, _) => {}
         }
@@ -212,7 +212,7 @@ impl Rows<'_, '_> {
                 let name = format!("{}: {line}", tr!("plan-take-back"));
                 if Button::icon_only(icon::TRASH_2, &name).ui(ui).clicked() {
                     let assessment = self.view.assessment;
-                    self.commit(
+                    self.apply(
                         &WithdrawCompletion { assessment, routine: routine.id, day: run.day },
                         tr!("plan-deleted"),
                         &line,

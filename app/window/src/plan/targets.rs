@@ -118,7 +118,7 @@ fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &TargetsPa
 
 fn change_setting(cx: &mut PageContext<'_, PageState>, setting: Setting) {
     let Some(review) = cx.review() else { return };
-    cx.commit(&ChangeSettings {
+    cx.apply(&ChangeSettings {
         assessment: review.assessment,
         review: Some(review.id),
         settings: vec![setting],

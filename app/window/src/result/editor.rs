@@ -11,16 +11,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use egui::{Id, Ui};
 use muster_base::ids::{NodeId, ReviewId};
-use muster_core::{brief::Brief, result::page::SUMMARY_ROOM, text::i18n::tr};
+use muster_core::{
+    brief::Brief,
+    result::page::SUMMARY_ROOM,
+    text::i18n::tr,
+    use_case::{Prepared, Saved},
+};
 use muster_model::{
     findings::{HideJudgement, WriteJudgement},
-    intent::Changeset,
     plan::{WriteParagraph, WriteSummary},
     rights::Permission,
     snapshot::Workspace,
 };
 use muster_scoring::answer::judgement::{JudgementKey, JudgementValue};
-use muster_sync::node::command::Committed;
 use serde::{Deserialize, Serialize};
 
 use super::{PageState, ShownReview};
@@ -39,7 +42,7 @@ type EditorKey = (ReviewId, Option<NodeId>);
 pub struct Editors {
     open: BTreeMap<EditorKey, Editor>,
     /// The texts that are being written to disk.
-    saving: BTreeMap<EditorKey, (Fields, Task<Committed>)>,
+    saving: BTreeMap<EditorKey, (Fields, Task<Saved>)>,
     /// The editors whose text couldn't be written. The next attempt waits until the user has been
     /// in a field again.
     failed: BTreeSet<EditorKey>,
@@ -119,7 +122,7 @@ impl Editor {
         &self,
         cx: &PageContext<'_, PageState>,
         review: ReviewId,
-    ) -> Result<Changeset, String> {
+    ) -> Result<Prepared, String> {
         if let Some(dimension) = self.dimension.clone() {
             let [text, ..] = self.typed.texts.clone();
             return cx.prepare(&WriteParagraph { review, dimension, text });
@@ -140,11 +143,7 @@ impl Editor {
                 texts.push((JudgementKey::Strength(question.clone()), text.clone()));
             }
         }
-        let changeset = cx.prepare(&summary)?;
-        if texts.is_empty() {
-            return Ok(changeset);
-        }
-        Ok(changeset.then(cx.prepare(&WriteJudgement { review, texts })?))
+        cx.prepare(&(summary, (!texts.is_empty()).then_some(WriteJudgement { review, texts })))
     }
 }
 
@@ -209,9 +208,9 @@ fn save(cx: &mut PageContext<'_, PageState>, key: &EditorKey) {
     let typed = editor.typed.clone();
     let (review, _) = *key;
     match editor.prepare(cx, review) {
-        Ok(changeset) if changeset.is_empty() => cx.page_state.page.editors.note_saved(key, typed),
-        Ok(changeset) => {
-            let task = cx.commit_task(changeset);
+        Ok(prepared) if prepared.is_empty() => cx.page_state.page.editors.note_saved(key, typed),
+        Ok(prepared) => {
+            let task = cx.start(prepared);
             cx.page_state.page.editors.saving.insert(key.clone(), (typed, task));
         }
         Err(_) => {}
@@ -390,7 +389,7 @@ fn draw_strengths(
                 .clicked()
             {
                 wording.clone_from(&it.title);
-                cx.commit(&HideJudgement { review, strength: it.question.clone() });
+                cx.apply(&HideJudgement { review, strength: it.question.clone() });
             }
         });
     }
@@ -399,7 +398,7 @@ fn draw_strengths(
     });
     let texts: Vec<_> = hidden.map(|(key, _)| (key.clone(), String::new())).collect();
     if !texts.is_empty() && Button::link(tr!("results-show-hidden")).ui(ui).clicked() {
-        cx.commit(&WriteJudgement { review, texts });
+        cx.apply(&WriteJudgement { review, texts });
     }
     ids
 }

@@ -3,24 +3,21 @@
 use std::sync::Arc;
 
 use egui::{CornerRadius, Frame, Margin, RichText, Ui};
-use muster_base::{
-    ids::{Name, ReviewId},
-    time::Date,
-};
+use muster_base::time::Date;
 use muster_core::{
     caution::describe_caution,
     navigation::{self, screen::Screen},
-    plan::PlanView,
-    result::page::{DECISION_ROOM, SUMMARY_ROOM},
+    result::{
+        finish::{RecoveredFinding, SignAndFinish},
+        page::{DECISION_ROOM, SUMMARY_ROOM},
+    },
     setup::updates::describe_older_devices,
     text::{advice::Advice, i18n::tr},
+    use_case::{Prepared, Saved},
 };
 use muster_intake::response::waiting;
 use muster_model::{
-    content::finding::FindingState,
-    intent::{Caution, Changeset},
-    plan::{RequestDecision, SetFindingState, WriteSummary},
-    review::FinishReview,
+    intent::Caution,
     rights::Permission,
     snapshot::{
         Review, Workspace,
@@ -29,7 +26,7 @@ use muster_model::{
 };
 use muster_report::profile;
 use muster_scoring::answer::judgement::JudgementKey;
-use muster_sync::node::{command::Committed, state::SyncedWorkspace};
+use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
 
 use super::{
@@ -52,64 +49,27 @@ use crate::{
     },
 };
 
-/// The summary and the requested decision, once the user has changed them.
-type TypedTexts = [Option<String>; 2];
+/// The summary and the requested decision, once the user has changed them, and the ticks.
+type TypedInput = (Option<String>, Option<String>, Vec<bool>);
 
 /// State of the dialog.
 #[derive(Debug)]
 pub(super) struct FinishDialog {
-    review: ReviewId,
-    recovered: Vec<RecoveredFinding>,
-    texts: TypedTexts,
-    /// The workspace with those texts and the ticks.
-    input: PageMemo<(TypedTexts, Vec<bool>), Option<ReportInput>>,
+    case: SignAndFinish,
+    /// The workspace with the user's changes.
+    input: PageMemo<TypedInput, Option<ReportInput>>,
     preview: PagePreview,
-    task: Task<Committed>,
-}
-
-/// An open finding whose rating has recovered.
-#[derive(Debug)]
-struct RecoveredFinding {
-    id: Name,
-    title: String,
-    is_ticked: bool,
+    task: Task<()>,
 }
 
 impl FinishDialog {
     pub(super) fn new(workspace: &Workspace, review: &Review, today: Date) -> Self {
-        let plan = PlanView::new(workspace, review, today);
-        // A better rating needn't cure a fault that a person described.
-        let recovered = plan.recovered().map(|it| RecoveredFinding {
-            id: it.finding.id.clone(),
-            title: it.finding.title.clone(),
-            is_ticked: it.listed.is_unworded(),
-        });
         Self {
-            review: review.id,
-            recovered: recovered.collect(),
-            texts: [None, None],
+            case: SignAndFinish::new(workspace, review, today),
             input: PageMemo::default(),
             preview: PagePreview::default(),
             task: Task::Idle,
         }
-    }
-
-    /// Prepares what the user has typed and ticked.
-    fn prepare_changes(&self, cx: &PageContext<'_, PageState>) -> Result<Changeset, String> {
-        let review = self.review;
-        let ticked = self.recovered.iter().filter(|it| it.is_ticked);
-        let fixes: Vec<_> = ticked
-            .map(|it| SetFindingState::new(review, it.id.clone(), FindingState::Fixed))
-            .collect();
-        let [summary, decision] = self.texts.clone();
-        let summary = Vec::from_iter(summary.map(|text| WriteSummary { review, text }));
-        let decision = Vec::from_iter(decision.map(|text| RequestDecision { review, text }));
-        Ok(cx.prepare(&fixes)?.then(cx.prepare(&summary)?).then(cx.prepare(&decision)?))
-    }
-
-    fn prepare(&self, cx: &PageContext<'_, PageState>) -> Result<Changeset, String> {
-        let finish = FinishReview { review: self.review, note: String::new() };
-        Ok(self.prepare_changes(cx)?.then(cx.prepare(&finish)?))
     }
 
     /// Returns the input of the page that will be signed; `None` while answers are hidden.
@@ -119,11 +79,14 @@ impl FinishDialog {
         shown: ShownReview<'_>,
     ) -> Option<ReportInput> {
         let synced = cx.synced_workspace().filter(|_| has_page(shown))?;
-        let changes = self.prepare_changes(cx).unwrap_or_default();
-        let key = (self.texts.clone(), self.recovered.iter().map(|it| it.is_ticked).collect());
+        let case = &self.case;
+        let prepared = cx.prepare(&case.last_changes()).unwrap_or_default();
+        let ticks = case.recovered.iter().map(|it| it.is_ticked).collect();
+        let key = (case.summary.clone(), case.decision.clone(), ticks);
         let compute = || {
-            let workspace =
-                Visible::for_user(Arc::new(shown.workspace.with_follow_ups(changes.edits())));
+            let workspace = Visible::for_user(Arc::new(
+                shown.workspace.with_follow_ups(prepared.changes().edits()),
+            ));
             let workspace = Arc::new(SyncedWorkspace { workspace, sync: synced.sync.clone() });
             Some(ReportInput { workspace, ..ReportInput::new(cx, shown.review)? })
         };
@@ -132,9 +95,9 @@ impl FinishDialog {
 
     /// Stores the typed texts, because the dialog gives way to another page.
     fn keep_texts(&mut self, cx: &mut PageContext<'_, PageState>) {
-        self.recovered.clear();
-        if let Some(changes) = self.prepare_changes(cx).ok().filter(|it| !it.is_empty()) {
-            cx.commit_confirmed(changes);
+        self.case.recovered.clear();
+        if let Ok(texts) = cx.prepare(&self.case.last_changes()) {
+            cx.run(texts);
         }
     }
 }
@@ -169,7 +132,7 @@ pub(super) fn draw_button(
 
 /// Draws the dialog while it is open.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
-    let open = cx.page_state.page.finish.take().filter(|it| it.review == shown.review.id);
+    let open = cx.page_state.page.finish.take().filter(|it| it.case.review == shown.review.id);
     let Some(mut state) = open else { return };
     if !shown.review.can_be_amended() {
         return;
@@ -186,19 +149,16 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownR
             let renames = names::confirm(cx);
             // Another review that still runs would otherwise take its place.
             cx.push_effect(Effect::ShowReview(shown.review.id));
-            state.task = match cx.prepare(&renames).and_then(|it| Ok(it.then(state.prepare(cx)?))) {
-                Ok(changeset) => cx.commit_task(changeset),
-                Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
-            };
+            state.task = cx.start(SignAndFinish { renames, ..state.case.clone() });
         }
         DialogResult::With(Choice::TakeALook) => {
-            let changeset = state.prepare(cx).unwrap_or_default();
+            let prepared = cx.preview(&state.case).unwrap_or_default();
             state.keep_texts(cx);
             let replies = waiting::about_questions(shown.workspace, shown.review);
             if !replies.is_empty() {
                 return cx.route(Route::PreviewReplies(replies, Vec::new()));
             }
-            return show_cause(cx, changeset.cautions().first());
+            return show_cause(cx, &prepared);
         }
         DialogResult::With(Choice::Cancel) | DialogResult::Dismissed => {
             return state.keep_texts(cx);
@@ -213,10 +173,10 @@ fn draw_content(
     shown: ShownReview<'_>,
     state: &mut FinishDialog,
 ) -> Option<Choice> {
-    let changeset = state.prepare(cx);
+    let prepared = cx.preview(&state.case);
     dialog::head(ui, tr!("results-finish-dialog"), tr!("results-finish-means"));
     // Closing the dialog saves the texts.
-    if names::are_saved(shown.workspace) && state.prepare_changes(cx).is_ok() {
+    if names::are_saved(shown.workspace) && cx.prepare(&state.case.last_changes()).is_ok() {
         dialog::mark_saved_text(ui);
     }
     let input = state.report_input(cx, shown);
@@ -230,9 +190,9 @@ fn draw_content(
             let missing_name = names::draw_fields(ui, cx);
             ui.scope(|ui| draw_author(ui, cx, shown));
             if input.is_some() {
-                draw_texts(ui, shown, local_time::local_day(cx.now), &mut state.texts);
+                draw_texts(ui, shown, local_time::local_day(cx.now), &mut state.case);
             }
-            draw_recovered(ui, &mut state.recovered);
+            draw_recovered(ui, &mut state.case.recovered);
             feedback::failure(ui, state.task.error());
             let older = cx.synced_workspace().and_then(|it| describe_older_devices(it));
             text::optional(
@@ -242,22 +202,22 @@ fn draw_content(
             );
             let replies = waiting::about_questions(shown.workspace, shown.review);
             let unclear: usize = replies.iter().map(|it| it.answers.len()).sum();
-            let warning = match &changeset {
+            let warning = match &prepared {
                 Err(reason) => Some(reason.clone()),
                 Ok(_) if state.task.value().is_some() => {
                     Some(tr!("results-finish-result-moved").to_owned())
                 }
                 Ok(_) if unclear > 0 => Some(tr!("results-finish-unclear", n = unclear)),
-                Ok(changeset) => changeset
+                Ok(prepared) => prepared
                     .cautions()
                     .first()
                     .map(|it| describe_caution(shown.workspace, it).headline)
-                    .or_else(|| has_rival_edits(cx).then(|| tr!("plan-conflict").to_owned())),
+                    .or_else(|| Some(prepared.doubts().first()?.advice.headline.clone())),
             };
             (missing_name, warning.is_some_and(|it| draw_warning(ui, &it)))
         });
     let is_busy = state.task.is_running() || cx.page_state.page.author.saving.poll().is_running();
-    let why_not = changeset
+    let why_not = prepared
         .as_ref()
         .err()
         .map(String::as_str)
@@ -267,12 +227,6 @@ fn draw_content(
     let choice =
         dialog::confirm(ui, finish).map(|it| if it { Choice::Finish } else { Choice::Cancel });
     choice.or(takes_a_look.then_some(Choice::TakeALook))
-}
-
-fn has_rival_edits(cx: &PageContext<'_, PageState>) -> bool {
-    cx.shown().is_some_and(|shown| {
-        shown.workspace.rival_edits().iter().any(|it| it.assessment == shown.review.assessment)
-    })
 }
 
 fn draw_recovered(ui: &mut Ui, findings: &mut [RecoveredFinding]) {
@@ -285,7 +239,7 @@ fn draw_recovered(ui: &mut Ui, findings: &mut [RecoveredFinding]) {
 }
 
 /// Draws the fields for the summary and the requested decision.
-fn draw_texts(ui: &mut Ui, shown: ShownReview<'_>, today: Date, typed: &mut TypedTexts) {
+fn draw_texts(ui: &mut Ui, shown: ShownReview<'_>, today: Date, case: &mut SignAndFinish) {
     let summary = shown.workspace.written_summary(shown.review).map(|it| it.text);
     let request =
         shown.plan().and_then(|it| it.request(shown.review.id)).filter(|it| it.is_current(today));
@@ -298,7 +252,9 @@ fn draw_texts(ui: &mut Ui, shown: ShownReview<'_>, today: Date, typed: &mut Type
         ),
         (tr!("brief-request"), "", request.map(|it| it.text.clone()), DECISION_ROOM),
     ];
-    for ((label, hint, stored, room), typed) in fields.into_iter().zip(typed) {
+    for ((label, hint, stored, room), typed) in
+        fields.into_iter().zip([&mut case.summary, &mut case.decision])
+    {
         let mut text = typed.clone().or(stored).unwrap_or_default();
         let is_changed = field::area(ui, label, hint, 3, &mut text).changed();
         ui.scope(|ui| {
@@ -328,9 +284,9 @@ fn draw_warning(ui: &mut Ui, warning: &str) -> bool {
     is_pressed
 }
 
-/// Goes to the place where `caution` can be settled.
-fn show_cause(cx: &mut PageContext<'_, PageState>, caution: Option<&Caution>) {
-    match caution {
+/// Goes to the place where the first warning about `finish` can be settled.
+fn show_cause(cx: &mut PageContext<'_, PageState>, finish: &Prepared) {
+    match finish.cautions().first() {
         Some(Caution::NeedsCheck(..)) => cx.route(Route::Checks),
         Some(Caution::Disagreement(_, question, _) | Caution::DecisionOutdated(_, question)) => {
             cx.effects.extend([
@@ -343,7 +299,7 @@ fn show_cause(cx: &mut PageContext<'_, PageState>, caution: Option<&Caution>) {
             super::why::go_to(cx, page.unwrap_or(Screen::Discuss), question);
         }
         Some(Caution::ConflictingAgreements(..)) => cx.push_effect(Effect::Go(Screen::Discuss)),
-        None if has_rival_edits(cx) => cx.push_effect(Effect::Go(Screen::Conflicts)),
+        None if !finish.doubts().is_empty() => cx.push_effect(Effect::Go(Screen::Conflicts)),
         Some(Caution::SummaryOutdated | Caution::Clock(_)) | None => {}
         Some(_) => cx.push_effect(Effect::Go(Screen::Collect)),
     }
@@ -355,7 +311,7 @@ fn show_cause(cx: &mut PageContext<'_, PageState>, caution: Option<&Caution>) {
 pub(super) struct AuthorOffer {
     text: String,
     is_declined: bool,
-    saving: Task<Committed>,
+    saving: Task<Saved>,
 }
 
 /// Names the profile's author in the review shown, unless the user has declined that.
@@ -364,9 +320,9 @@ pub(super) fn offer_author(cx: &mut PageContext<'_, PageState>) {
     let (Some(shown), offer) = (cx.shown(), &cx.page_state.page.author) else { return };
     if !offer.is_declined
         && let Some(naming) = profile::name_author(shown.workspace, shown.review, &offer.text)
-        && let Ok(changeset) = cx.prepare(&naming)
+        && let Ok(prepared) = cx.prepare(&naming)
     {
-        cx.page_state.page.author.saving = cx.commit_task(changeset);
+        cx.page_state.page.author.saving = cx.start(prepared);
     }
 }
 
@@ -385,7 +341,7 @@ fn draw_author(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownRev
     offer.is_declined = !is_wanted;
     let change = profile::set_author(shown.review, if is_wanted { &offer.text } else { "" });
     cx.page_state.page.author.saving = match cx.prepare(&change) {
-        Ok(changeset) => cx.commit_task(changeset),
+        Ok(prepared) => cx.start(prepared),
         Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
     };
 }

@@ -22,15 +22,14 @@ use muster_core::{
     plan::PlanView,
     result::{page::DECISION_ROOM, site_comparison},
     text::{advice::Advice, i18n::tr},
-    use_case::{FollowUp, Outcome},
+    use_case::{FollowUp, Outcome, Prepared, Saved},
 };
 use muster_formats::slide_template::SlideTemplate;
-use muster_model::{intent::Changeset, plan::RequestDecision, rights::Permission};
+use muster_model::{plan::RequestDecision, rights::Permission};
 use muster_report::{
     ReportFormat, ReportKind,
     share::{ReportSaved, ShareReport},
 };
-use muster_sync::node::command::Committed;
 use muster_system::local_time;
 
 use super::PageState;
@@ -74,7 +73,7 @@ pub struct ShareState {
     /// The decision that is being typed, with its review.
     decision: Option<(ReviewId, String)>,
     /// The decision on its way to disk.
-    storing: Task<Committed>,
+    storing: Task<Saved>,
     /// The reason why nothing can be saved until a name is typed.
     missing_name: Option<&'static str>,
     options: ReportForm,
@@ -86,7 +85,7 @@ pub struct ShareState {
     /// The dialog that chooses a template for slides: name of the file, and the template.
     template_dialog: Task<(String, Arc<SlideTemplate>), String>,
     /// The report that the user asked for. It waits until the names that they typed are saved.
-    requested: Option<(ReportForm, Task<Committed>)>,
+    requested: Option<(ReportForm, Task<Saved>)>,
     /// The report whose file the user is choosing.
     choosing: Option<(ShareReport, Task<PathBuf, String>)>,
     /// The report that is being written.
@@ -108,7 +107,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         && let Some(path) = chosen.take_value()
     {
         cx.page_state.share.running_export =
-            cx.run_quietly(ShareReport { file: Some(path), ..case });
+            cx.start_quietly(ShareReport { file: Some(path), ..case });
     }
     let is_needed = cx.page_state.share.view.is_some() || cx.page_state.share.requested.is_some();
     let input = if is_needed { report_input(cx) } else { None };
@@ -334,16 +333,16 @@ fn draw_decision(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &Repor
     }
 }
 
-fn prepare_decision(cx: &PageContext<'_, PageState>) -> Option<Result<Changeset, String>> {
+fn prepare_decision(cx: &PageContext<'_, PageState>) -> Option<Result<Prepared, String>> {
     let (review, text) = cx.page_state.share.decision.clone()?;
     Some(cx.prepare(&RequestDecision { review, text }))
 }
 
 fn store_decision(cx: &mut PageContext<'_, PageState>) {
     match prepare_decision(cx) {
-        Some(Ok(changeset)) if changeset.is_empty() => cx.page_state.share.decision = None,
-        Some(Ok(changeset)) if !cx.page_state.share.storing.is_running() => {
-            cx.page_state.share.storing = cx.commit_task(changeset);
+        Some(Ok(prepared)) if prepared.is_empty() => cx.page_state.share.decision = None,
+        Some(Ok(prepared)) if !cx.page_state.share.storing.is_running() => {
+            cx.page_state.share.storing = cx.start(prepared);
         }
         Some(_) | None => {}
     }

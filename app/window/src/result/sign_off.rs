@@ -4,9 +4,10 @@ pub mod data;
 
 use egui::Ui;
 use muster_base::ids::ReviewId;
-use muster_core::{next_step::NextStep, result::sign_off::SignOffRowState, text::i18n::tr};
+use muster_core::{
+    next_step::NextStep, result::sign_off::SignOffRowState, text::i18n::tr, use_case::Prepared,
+};
 use muster_model::{
-    intent::Changeset,
     review::{AskToSign, SignOff},
     rights::Permission,
     snapshot::{reports::ReportVersion, signing::SignOffProgress},
@@ -135,7 +136,7 @@ fn draw_member_choice(
         for (member, name) in &panel.not_asked {
             let label = tr!("results-ask-whom", name = name);
             if Button::secondary(name).icon(icon::PLUS).name(&label).ui(ui).clicked() {
-                cx.commit(&AskToSign { review, add: vec![*member], remove: Vec::new() });
+                cx.apply(&AskToSign { review, add: vec![*member], remove: Vec::new() });
             }
         }
     });
@@ -165,7 +166,7 @@ fn draw_member(
         if row.can_withdraw && cx.read_only().is_none() {
             let label = tr!("results-unask", name = &row.person.name);
             if Button::icon_only(icon::X, &label).ui(ui).clicked() {
-                cx.commit(&AskToSign { review, add: Vec::new(), remove: vec![row.person.id] });
+                cx.apply(&AskToSign { review, add: Vec::new(), remove: vec![row.person.id] });
             }
         }
     });
@@ -188,7 +189,7 @@ pub(super) fn draw_dialog(
 ) {
     let signing = cx.page_state.page.sign_off.signing.take();
     let Some(mut signing) = signing.filter(|it| it.review == shown.review.id) else { return };
-    let changeset = cx.prepare(&signing);
+    let prepared = cx.prepare(&signing);
     let panel = SignOffPanel::new(shown.workspace, shown.review);
     let version = ReportVersion::Signed(shown.review.version());
     let input = shown
@@ -204,7 +205,7 @@ pub(super) fn draw_dialog(
             text::code(ui, &panel.fingerprint).on_hover_text(tr!("results-dialog-same"));
             ui.add_space(theme::XS);
             // The scope keeps the id of the field below, and so its focus, when the cautions change.
-            ui.scope(|ui| match changeset.as_ref().map(Changeset::cautions) {
+            ui.scope(|ui| match prepared.as_ref().map(Prepared::cautions) {
                 Ok(all) => cautions::draw_lines(ui, shown.workspace, all),
                 Err(reason) => drop(text::muted(ui, reason)),
             });
@@ -217,14 +218,14 @@ pub(super) fn draw_dialog(
             );
         });
         let sign = Button::primary(tr!("results-dialog-yes")).icon(icon::PENCIL);
-        dialog::confirm(ui, sign.why_not(changeset.as_ref().err().map(String::as_str)))
+        dialog::confirm(ui, sign.why_not(prepared.as_ref().err().map(String::as_str)))
     });
     match result {
         dialog::DialogResult::Open => cx.page_state.page.sign_off.signing = Some(signing),
         dialog::DialogResult::Dismissed | dialog::DialogResult::With(false) => {}
         // The note may have changed in this frame.
         dialog::DialogResult::With(true) => {
-            cx.commit_confirmed(cx.prepare(&signing).unwrap_or_default());
+            cx.run(cx.prepare(&signing).unwrap_or_default());
         }
     }
 }

@@ -165,7 +165,7 @@ pub(super) fn draw_finding_link(
         Err(err) => return cx.show_error(&err.into()),
     };
     if let Some(intent) = brief::finding_about(shown.workspace, shown.review, question, id) {
-        cx.commit_undoable(&intent, tr!("why-finding-added"));
+        cx.apply_undoable(&intent, tr!("why-finding-added"), "");
     }
 }
 

@@ -15,7 +15,7 @@ use muster_core::{
         day::format_ago,
         i18n::tr,
     },
-    use_case::Outcome,
+    use_case::commands::RemoveFolder,
 };
 use muster_model::snapshot::Workspace;
 use muster_sync::{
@@ -28,7 +28,7 @@ use muster_sync::{
 
 use super::PageState;
 use crate::{
-    bridge::requests::{ExchangeFolders, RemoveFolder},
+    bridge::requests::ExchangeFolders,
     command::Effect,
     files,
     page::PageContext,
@@ -66,7 +66,7 @@ struct NewFolder {
 #[derive(Debug)]
 enum AddStep {
     Choosing(Task<PathBuf, String>),
-    Adding(PathBuf, Task<Outcome<FolderAdded>>),
+    Adding(PathBuf, Task<FolderAdded>),
 }
 
 impl FoldersState {
@@ -141,7 +141,7 @@ fn continue_adding(
             let path = choosing.take()?.ok()?;
             close_refusal(cx);
             let replaces = new_folder.replaces.take();
-            let task = cx.run(AddFolder { workspace, path: path.clone(), kind, replaces });
+            let task = cx.start(AddFolder { workspace, path: path.clone(), kind, replaces });
             Some(NewFolder { step: AddStep::Adding(path, task), ..new_folder })
         }
         AddStep::Adding(_, task) => {
@@ -291,7 +291,7 @@ fn draw_folder(
         let why_not = why_not(cx);
         let stop = Button::secondary(tr!("people-folder-remove")).name(&label);
         if stop.why_not(why_not.as_deref()).ui(ui).clicked() {
-            cx.send(RemoveFolder { workspace: workspace.id, path: status.path.clone() });
+            cx.run(RemoveFolder { workspace: workspace.id, path: status.path.clone() });
         }
         let label = tr!("people-folder-show-name", name = &name);
         if Button::icon_only(icon::FOLDER_OPEN, &label).ui(ui).clicked() {
@@ -338,7 +338,7 @@ fn draw_move_link(
     let path = status.path.clone();
     let kind = status.kind;
     if status.notice.is_some() {
-        let task = cx.run(AddFolder { workspace, path: path.clone(), kind, replaces: None });
+        let task = cx.start(AddFolder { workspace, path: path.clone(), kind, replaces: None });
         let step = AddStep::Adding(path, task);
         cx.page_state.folders.new_folder = Some(NewFolder { kind, replaces: None, step });
     } else {

@@ -214,7 +214,7 @@ fn draw_card(
         cx.remember_names(&name, &device);
         cx.effects.extend(cx.page_state.join.background.confirm());
         cx.page_state.join.joining =
-            cx.run_quietly(Join { ticket, name: Some(name), device, folder: None, places });
+            cx.start_quietly(Join { ticket, name: Some(name), device, folder: None, places });
     }
 }
 

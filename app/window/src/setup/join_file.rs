@@ -9,6 +9,7 @@ use muster_core::{
     import::file_kind::FileKind,
     people::waiting::WaitingItem,
     text::{advice::Advice, i18n::tr},
+    use_case::commands::AnswerRequestFile,
 };
 use muster_sync::{
     format::bundle::RequestFile,
@@ -17,7 +18,6 @@ use muster_sync::{
 
 use super::PageState;
 use crate::{
-    bridge::requests::AnswerRequestFile,
     command::Effect,
     files::{self, FileContent, FileSaving},
     page::PageContext,
@@ -85,7 +85,7 @@ fn answer_request(
     bytes: Vec<u8>,
     decision: JoinDecision,
 ) -> JoinFileStage {
-    let task = cx.call(AnswerRequestFile { bytes: bytes.clone(), decision });
+    let task = cx.start(AnswerRequestFile { bytes: bytes.clone(), decision });
     JoinFileStage::Working(bytes, task)
 }
 

@@ -10,22 +10,19 @@ use std::{
 };
 
 use egui::Ui;
-use muster_base::ids::{Name, ReviewId, WorkspaceId};
+use muster_base::ids::{Name, WorkspaceId};
 use muster_core::{
     navigation::screen::Screen,
     people::team,
-    setup::defaults,
+    setup::{defaults, start_review::StartReview},
     text::{advice::Advice, i18n::tr},
+    use_case::{Prepared, Saved},
 };
 use muster_model::{
-    intent::Changeset,
-    review::RemoveReview,
     rights::Permission,
-    series::ChangeSettings,
     snapshot::{Review, Workspace},
 };
-use muster_scoring::{answer::setting::Setting, framework::shipped_frameworks};
-use muster_sync::node::command::Committed;
+use muster_scoring::framework::shipped_frameworks;
 use muster_system::local_time;
 
 use super::PageState;
@@ -33,7 +30,6 @@ use crate::{
     command::Effect,
     page::{PageContext, cautions, remedies, rights},
     route::{Remedy, Route},
-    state::toasts::ToastKind,
     task::Task,
     theme,
     widgets::{
@@ -74,16 +70,12 @@ struct Opening {
     workspace: WorkspaceId,
     /// The page on which it was started. The user is led on only from there.
     screen: Screen,
-    /// The questions to ask, if the user chose them.
-    baselines: Option<BTreeSet<Name>>,
-    /// A sentence for the message that the review has started; may be empty.
-    remark: &'static str,
-    commit: Task<Committed>,
+    task: Task<Saved>,
 }
 
 impl NewReviewState {
     fn is_opening(&self) -> bool {
-        self.opening.as_ref().is_some_and(|it| it.commit.is_running())
+        self.opening.as_ref().is_some_and(|it| it.task.is_running())
     }
 
     /// Returns the form of `workspace`, if the user has entered something.
@@ -112,17 +104,6 @@ pub fn preload_frameworks() {
     }
 }
 
-/// Opens a review of the default framework with all defaults in the workspace shown. The page
-/// doesn't change.
-pub fn open_default(cx: &mut PageContext<'_, PageState>, questions: QuestionSet) {
-    let Some((workspace, framework)) = cx.workspace().zip(defaults::framework()) else { return };
-    let assessment = defaults::new_assessment(workspace, framework, questions);
-    let mut review = defaults::review(workspace, assessment, local_time::local_day(cx.now));
-    // The user answers alone and at once.
-    review.due = None;
-    cx.commit(&review);
-}
-
 /// Starts the review after the one shown, with the defaults. `baselines` replace those of the last
 /// review.
 ///
@@ -135,19 +116,21 @@ pub fn start_next(cx: &mut PageContext<'_, PageState>, baselines: Option<BTreeSe
         return;
     }
     let site = workspace.latest_in_series(site);
-    let Some(start) = defaults::start_at_once(&cx.intent_context(workspace), site) else {
-        let form = cx.page_state.new_review.form(workspace);
-        form.choose_site(workspace, site);
-        form.baselines = baselines;
-        return cx.push_effect(Effect::Go(Screen::NewReview));
-    };
-    cx.page_state.new_review.opening = Some(Opening {
-        workspace: workspace.id,
-        screen: cx.state.screen,
-        baselines,
-        remark: start.remark.unwrap_or_default(),
-        commit: cx.commit_task(start.changeset),
-    });
+    let case =
+        StartReview::next_of(workspace, site, baselines.clone(), local_time::local_day(cx.now));
+    if cx.preview(&case).is_ok_and(|it| it.cautions().is_empty()) {
+        return begin_opening(cx, workspace, case);
+    }
+    let form = cx.page_state.new_review.form(workspace);
+    form.choose_site(workspace, site);
+    form.baselines = baselines;
+    cx.push_effect(Effect::Go(Screen::NewReview));
+}
+
+fn begin_opening(cx: &mut PageContext<'_, PageState>, workspace: &Workspace, case: StartReview) {
+    let opening =
+        Opening { workspace: workspace.id, screen: cx.state.screen, task: cx.start(case) };
+    cx.page_state.new_review.opening = Some(opening);
 }
 
 /// Draws New review.
@@ -164,8 +147,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         (None, Some(page)) => page,
         (why_not, _) => return draw_unavailable(ui, title, why_not.as_deref()),
     };
-    let changeset = if page.is_due_valid {
-        cx.prepare(&page.intent)
+    let baselines = cx.page_state.new_review.form(workspace).baselines.clone();
+    let case = StartReview::new(workspace, page.intent.clone(), baselines);
+    let prepared = if page.is_due_valid {
+        cx.preview(&case)
     } else {
         Err(tr!("new-review-due-wrong").to_owned())
     };
@@ -191,23 +176,19 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             } else {
                 draw_summary(ui, cx.page_state.new_review.form(workspace), &page);
             }
-            cautions::draw_lines(
-                ui,
-                workspace,
-                changeset.as_ref().map_or(&[], Changeset::cautions),
-            );
+            cautions::draw_lines(ui, workspace, prepared.as_ref().map_or(&[], Prepared::cautions));
             if shows_more {
                 return choices::ui(ui, cx, workspace, &page);
             }
             ui.add_space(theme::S);
-            ui.vertical_centered(|ui| draw_buttons(ui, cx, workspace, &changeset));
+            ui.vertical_centered(|ui| draw_buttons(ui, cx, workspace, &case, &prepared));
         });
     };
     if shows_more {
         // The choices scroll, and the buttons stay in sight.
         layout::with_footer(ui, cx, content, |ui, cx| {
             ui.add_space(indent);
-            draw_buttons(ui, cx, workspace, &changeset);
+            draw_buttons(ui, cx, workspace, &case, &prepared);
         });
     } else {
         content(ui, cx);
@@ -275,10 +256,11 @@ fn draw_buttons(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
     workspace: &Workspace,
-    changeset: &Result<Changeset, String>,
+    case: &StartReview,
+    prepared: &Result<Prepared, String>,
 ) {
     let is_opening = cx.page_state.new_review.is_opening();
-    let problem = changeset.as_ref().err().map(String::as_str);
+    let problem = prepared.as_ref().err().map(String::as_str);
     let why_not = if is_opening { Some(tr!("new-review-being-opened")) } else { problem };
     let form = cx.page_state.new_review.form(workspace);
     let start = Button::primary(tr!("new-review-open")).why_not(why_not);
@@ -300,61 +282,33 @@ fn draw_buttons(
         ui.add(egui::Label::new(problem).wrap());
         remedies::draw_links(ui, cx, &[Remedy::AllQuestions]);
     }
-    if starts && let Ok(changeset) = changeset {
-        cx.page_state.new_review.opening = Some(Opening {
-            workspace: workspace.id,
-            screen: Screen::NewReview,
-            baselines: cx.page_state.new_review.form(workspace).baselines.clone(),
-            remark: "",
-            commit: cx.commit_task(changeset.clone()),
-        });
+    if starts && prepared.is_ok() {
+        begin_opening(cx, workspace, case.clone());
     }
 }
 
-/// Reports when the review is open. Called in every frame.
+/// Shows the review once it is open, unless the user has moved on. Called in every frame.
 pub fn continue_opening(cx: &mut PageContext<'_, PageState>) {
     let Some(mut opening) = cx.page_state.new_review.opening.take() else { return };
-    match opening.commit.take() {
+    match opening.task.take() {
         None => cx.page_state.new_review.opening = Some(opening),
         Some(Err(error)) => {
             let headline = tr!("new-review-not-opened", why = &error.headline);
             cx.show_failure(Advice::new(headline, error.remedy));
         }
-        Some(Ok(committed)) => {
+        Some(Ok(saved)) => {
             cx.page_state.new_review.forms.remove(&opening.workspace);
-            if let Some(synced) = cx.node_state.workspaces.get(&opening.workspace)
-                && let Some(id) = defaults::opened_review(&synced.workspace, &committed.envelopes)
-            {
-                finish_opening(cx, &synced.workspace, id, opening);
+            let has_stayed =
+                cx.state.workspace == Some(opening.workspace) && cx.state.screen == opening.screen;
+            if has_stayed && let Some((workspace, id)) = cx.workspace().zip(saved.opened) {
+                let asks_others = std::mem::take(&mut cx.page_state.new_review.asks_others);
+                let next = if workspace.is_alone() && !asks_others {
+                    Screen::Answer
+                } else {
+                    Screen::Collect
+                };
+                cx.effects.extend([Effect::ShowReview(id), Effect::Go(next)]);
             }
         }
     }
-}
-
-/// Applies the chosen questions to a review of an existing assessment, and shows the review unless
-/// the user has moved on.
-fn finish_opening(
-    cx: &mut PageContext<'_, PageState>,
-    workspace: &Workspace,
-    id: ReviewId,
-    opening: Opening,
-) {
-    let Some(review) = workspace.reviews.get(&id) else { return };
-    if let Some(baselines) = opening.baselines.filter(|it| *it != review.settings.baselines()) {
-        let assessment = review.assessment;
-        let settings = vec![Setting::Baselines(baselines)];
-        cx.commit_in(workspace.id, &ChangeSettings { assessment, review: Some(id), settings });
-    }
-    if let Some(review) = defaults::abandoned_review(workspace, review) {
-        cx.commit_in(workspace.id, &RemoveReview { review });
-    }
-    if cx.state.workspace == Some(workspace.id) && cx.state.screen == opening.screen {
-        let asks_others = std::mem::take(&mut cx.page_state.new_review.asks_others);
-        let next =
-            if workspace.is_alone() && !asks_others { Screen::Answer } else { Screen::Collect };
-        cx.push_effect(Effect::ShowReview(id));
-        cx.push_effect(Effect::Go(next));
-    }
-    let headline = tr!("new-review-is-open", title = &review.title);
-    cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, opening.remark.to_owned()));
 }

@@ -197,7 +197,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         DialogResult::Open => {}
         DialogResult::With(true) => {
             if let Some(request) = state.to_request(cx.state.settings.device_name()) {
-                cx.page_state.welcome.restoring = cx.run_quietly(Restore(request));
+                cx.page_state.welcome.restoring = cx.start_quietly(Restore(request));
             }
         }
         DialogResult::Dismissed | DialogResult::With(false) => {

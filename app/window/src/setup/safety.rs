@@ -10,17 +10,16 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::{
         add_folder::{AddFolder, FolderAdded},
+        protect_key::{KeyChoice, ProtectKey},
         safety::{WorkspaceSafety, usual_backup_folder},
     },
     text::{advice::Advice, i18n::tr},
-    use_case::Outcome,
 };
 use muster_sync::{node::state::SafetyStep, store::KeyProtection, transport::folder::FolderKind};
 
 use self::data::SafetyForm;
 use super::PageState;
 use crate::{
-    bridge::safety::{MoveKeyToKeychain, ProtectKey},
     files,
     page::{PageContext, recovery_code::CodeDialog, rights::shown_safety},
     task::Task,
@@ -41,7 +40,7 @@ pub struct SafetyDialogState {
     moving_key: Option<Task<()>>,
     /// The backup folder that is being added, and the choices that are carried out only if that
     /// works.
-    adding: Option<(Task<Outcome<FolderAdded>>, Option<ProtectKey>)>,
+    adding: Option<(Task<FolderAdded>, Option<ProtectKey>)>,
     /// The user's choices while they are carried out. They go on if the dialog is closed.
     securing: Task<()>,
     /// Whether the user has been made to take the recovery code.
@@ -139,7 +138,8 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
     let is_idle = state.moving_key.is_none() && !is_choosing && !state.securing.is_running();
     if is_idle && cx.read_only().is_none() && safety.is_due(SafetyStep::KeyProtection) {
         let workspace = safety.synced.workspace.id;
-        cx.page_state.safety.moving_key = Some(cx.call(MoveKeyToKeychain { workspace }));
+        cx.page_state.safety.moving_key =
+            Some(cx.start(ProtectKey { workspace, key: KeyChoice::Keychain }));
     }
 }
 
@@ -147,7 +147,7 @@ fn protect_key(cx: &mut PageContext<'_, PageState>, request: Option<ProtectKey>)
     let Some(request) = request else { return Task::Done(Ok(())) };
     // Whatever becomes of the user's choice, the keychain isn't asked again before the next start.
     cx.page_state.safety.moving_key = Some(Task::Idle);
-    cx.call(request)
+    cx.start(request)
 }
 
 fn apply_choices(cx: &mut PageContext<'_, PageState>, workspace: WorkspaceId, form: &SafetyForm) {
@@ -155,7 +155,7 @@ fn apply_choices(cx: &mut PageContext<'_, PageState>, workspace: WorkspaceId, fo
     match form.folder.clone() {
         Some(path) => {
             let adding =
-                cx.run(AddFolder { workspace, path, kind: FolderKind::Backup, replaces: None });
+                cx.start(AddFolder { workspace, path, kind: FolderKind::Backup, replaces: None });
             cx.page_state.safety.adding = Some((adding, request));
         }
         None => cx.page_state.safety.securing = protect_key(cx, request),

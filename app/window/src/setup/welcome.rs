@@ -1,24 +1,23 @@
 //! The first start: one button to the first question, and the other ways to begin.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, time::Duration};
 
 use egui::{Event, Label, RichText, Ui};
 use muster_base::{ids::WorkspaceId, names::is_same_name};
 use muster_core::{
     navigation::screen::Screen,
-    setup::{example, restore::RestoreSummary},
+    setup::{
+        create::{CreateWorkspace, FirstReview},
+        example,
+        restore::RestoreSummary,
+    },
     text::{i18n::tr, labels::capitalize, versions},
-    use_case::Outcome,
+    use_case::{Outcome, StepReport},
 };
+use muster_demo::CreateExample;
 
-use super::{
-    PageState,
-    join::is_ticket,
-    new_review::{self, QuestionSet},
-    restore,
-};
+use super::{PageState, join::is_ticket, restore};
 use crate::{
-    bridge::requests::{CreateExample, CreateWorkspace, Progress},
     command::Effect,
     page::{PageContext, names},
     route::Route,
@@ -59,7 +58,7 @@ pub struct WelcomeState {
     pub(super) restoring: Task<Outcome<RestoreSummary>>,
     example: Task<WorkspaceId>,
     /// Latest step of creating the example.
-    example_progress: Progress,
+    example_progress: StepReport,
 }
 
 /// Draws the page.
@@ -110,12 +109,11 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
     if let Some(workspace) = state.creating.take_value() {
         state.created = Some(workspace);
         state.name.clear();
-        // The page stays until the review is being opened.
+        // The page stays until the workspace is shown.
         cx.effects.extend([Effect::Open(workspace), Effect::Go(Screen::Welcome)]);
     } else if state.created.take().is_some_and(|it| Some(it) == shown) {
         let beginning = std::mem::take(&mut state.beginning);
         if beginning == Beginning::Alone {
-            new_review::open_default(cx, QuestionSet::Short);
             cx.push_effect(Effect::Go(Screen::Answer));
         } else {
             cx.page_state.new_review.asks_others = beginning == Beginning::WithOthers;
@@ -197,9 +195,10 @@ fn begin(cx: &mut PageContext<'_, PageState>, beginning: Beginning) {
         name: if name.is_empty() { names::unused_placeholder(cx.node_state) } else { name },
         me: if known.is_empty() { tr!("welcome-me-default") } else { known }.to_owned(),
         device: cx.state.settings.device_name(),
+        first_review: if beginning == Beginning::Alone { FirstReview::estimate() } else { None },
     };
     cx.page_state.welcome.beginning = beginning;
-    cx.page_state.welcome.creating = cx.call(request);
+    cx.page_state.welcome.creating = cx.start(request);
 }
 
 /// Draws the buttons for a review with others, for joining one, and for the example.
@@ -226,9 +225,9 @@ fn open_example(cx: &mut PageContext<'_, PageState>) {
     if let Some(existing) = workspaces.find(|it| example::is_example(it)) {
         return cx.push_effect(Effect::Open(existing.id));
     }
-    let progress = Progress::default();
-    cx.page_state.welcome.example_progress = progress.clone();
-    cx.page_state.welcome.example = cx.call(CreateExample { progress });
+    let steps = StepReport::default();
+    cx.page_state.welcome.example_progress = steps.clone();
+    cx.page_state.welcome.example = cx.start(CreateExample { steps });
 }
 
 /// Draws the progress of creating the example.
@@ -238,6 +237,7 @@ fn draw_example_progress(ui: &mut Ui, cx: &PageContext<'_, PageState>) {
         Task::Running(_) => {
             ui.add_space(theme::S);
             feedback::waiting(ui, tr!("welcome-example-being-made"));
+            ui.ctx().request_repaint_after(Duration::from_millis(250));
             ui.horizontal(|ui| {
                 ui.add_space(theme::XL + 2.0);
                 text::small(ui, &cx.page_state.welcome.example_progress.step());

@@ -65,14 +65,14 @@ fn draw_dispute(ui: &mut Ui, cx: &mut ShellContext<'_>, dispute: &Dispute) {
             let name = tr!("removals-follow-name", what = &what);
             if claim.can_follow && Button::link(tr!("removals-follow")).name(&name).ui(ui).clicked()
             {
-                cx.commit(&ChooseSide(Some(claim.op)));
+                cx.apply(&ChooseSide(Some(claim.op)));
             }
         });
     }
     if dispute.state == DisputeState::Kept
         && Button::secondary(tr!("removals-stay")).ui(ui).clicked()
     {
-        cx.commit(&ChooseSide(None));
+        cx.apply(&ChooseSide(None));
     }
     if Button::link(tr!("continue-offer")).ui(ui).clicked() {
         cx.route(Route::ContinueWorkspace);

@@ -60,7 +60,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         dialog::scrolled(ui, |ui| match (cx.page_state.continuation.copying.error(), &preview) {
             (Some(failure), _) => feedback::failure(ui, Some(failure)),
             (None, Ok(preview)) => {
-                feedback::warnings(ui, preview.doubts.iter().map(|it| it.advice.clone()));
+                feedback::warnings(ui, preview.doubts().iter().map(|it| it.advice.clone()));
             }
             (None, Err(reason)) => {
                 text::small(ui, reason);
@@ -72,7 +72,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         )
     });
     if result == DialogResult::With(true) {
-        cx.page_state.continuation.copying = cx.run_quietly(case(&name));
+        cx.page_state.continuation.copying = cx.start_quietly(case(&name));
     }
     if matches!(result, DialogResult::Open | DialogResult::With(true)) {
         cx.page_state.continuation.name = Some(name);

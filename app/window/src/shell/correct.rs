@@ -8,22 +8,22 @@ use muster_base::{
     ids::{FrameworkHash, MemberId, ReviewId, WorkspaceId},
     names::is_same_name,
 };
-use muster_core::text::{i18n::tr, refusal};
+use muster_core::{
+    text::{i18n::tr, refusal},
+    use_case::{Prepared, Saved},
+};
 use muster_model::{
     control::{Assessment, op::RenameTarget},
-    intent::Changeset,
     review::{ClearAnswers, CorrectReview},
     rights::{
         Permission,
         refusal::{NamedItem, Refusal},
     },
 };
-use muster_sync::node::command::Committed;
 use muster_system::local_time;
 
 use super::page_states::ShellContext;
 use crate::{
-    command::Effect,
     page::{cautions, day_field},
     route::{Remedy, Route},
     task::Task,
@@ -52,7 +52,7 @@ pub enum CorrectionDialog {
     /// Asks for another framework.
     Framework(ReviewId, Option<FrameworkHash>),
     /// Waits until this review is written, or else a new one, and then shows it.
-    Showing(Task<Committed>, Option<ReviewId>),
+    Showing(Task<Saved>, Option<ReviewId>),
 }
 
 /// Action of a button.
@@ -103,7 +103,9 @@ fn draw_name_dialog(
     id: WorkspaceId,
     mut form: NameForm,
 ) -> CorrectionDialog {
-    let Some(synced) = cx.node_state.workspaces.get(&id) else { return CorrectionDialog::Closed };
+    if !cx.node_state.workspaces.contains_key(&id) {
+        return CorrectionDialog::Closed;
+    }
     let title = match form.target {
         RenameTarget::Workspace => tr!("correct-workspace"),
         RenameTarget::Member(_) => tr!("correct-member"),
@@ -117,32 +119,28 @@ fn draw_name_dialog(
     let mut others = cx.node_state.workspaces.values().filter(|it| it.workspace.id != id);
     let is_taken = form.target == RenameTarget::Workspace
         && others.any(|it| is_same_name(&it.workspace.name, &form.typed));
-    let mut changeset = Ok(Changeset::default());
+    let mut prepared = Ok(Prepared::default());
     let result = dialog::show(ui, title, 440.0, |ui| {
         dialog::head(ui, title, "");
         field::field(ui, tr!("correct-name"), "", &mut form.typed);
         if is_taken {
-            changeset =
+            prepared =
                 Err(refusal::headline(&Refusal::name_taken(NamedItem::Workspace, &form.typed)));
         } else if let Some(rename) = form.rename() {
-            changeset = cx.prepare_in(&synced.workspace, &rename);
+            prepared = cx.prepare_in(id, &rename);
         }
-        let problem = changeset.as_ref().err().map(String::as_str);
+        let problem = prepared.as_ref().err().map(String::as_str);
         text::optional(ui, text::small, problem.unwrap_or_default());
         save_or_cancel(ui, cx.read_only().or(problem))
     });
     if result == DialogResult::Open {
         return CorrectionDialog::Name(id, form);
     }
-    if let (DialogResult::With(CorrectionAction::Save), Ok(changeset)) = (result, changeset)
-        && !changeset.is_empty()
+    if let (DialogResult::With(CorrectionAction::Save), Ok(prepared)) = (result, prepared)
+        && !prepared.is_empty()
     {
         remember_names(cx, &form);
-        if cx.state.workspace == Some(id) {
-            cx.commit_confirmed(changeset);
-        } else {
-            cx.push_effect(Effect::CommitIn(id, changeset));
-        }
+        cx.run(prepared);
     }
     CorrectionDialog::Closed
 }
@@ -175,7 +173,7 @@ fn draw_review_dialog(
     let Some(review) = workspace.reviews.get(&form.review) else { return CorrectionDialog::Closed };
     let may_set_due = cx.why_not(Permission::SetDue(review.id)).is_none();
     let title = tr!("correct-review");
-    let mut changeset = Ok(Changeset::default());
+    let mut prepared = Ok(Prepared::default());
     let result = dialog::show(ui, title, 480.0, |ui| {
         dialog::head(ui, title, "");
         field::field(ui, tr!("correct-title"), "", &mut form.title.typed);
@@ -189,11 +187,11 @@ fn draw_review_dialog(
         }
         field::field(ui, tr!("correct-scope"), "", &mut form.scope.typed);
         let corrections = form.corrections().ok_or_else(|| tr!("correct-due-wrong").to_owned());
-        changeset = corrections.and_then(|it| cx.prepare(&it));
-        if let Ok(changeset) = &changeset {
-            cautions::draw_lines(ui, workspace, changeset.cautions());
+        prepared = corrections.and_then(|it| cx.prepare(&it));
+        if let Ok(prepared) = &prepared {
+            cautions::draw_lines(ui, workspace, prepared.cautions());
         }
-        let problem = changeset.as_ref().err().map(String::as_str);
+        let problem = prepared.as_ref().err().map(String::as_str);
         text::optional(ui, text::small, problem.unwrap_or_default());
         let remedy = draw_remedies(ui, cx, review.id);
         save_or_cancel(ui, problem).or(remedy.map(CorrectionAction::Remedy))
@@ -205,7 +203,7 @@ fn draw_review_dialog(
             CorrectionDialog::Closed
         }
         DialogResult::With(CorrectionAction::Save) => {
-            cx.commit_confirmed(changeset.unwrap_or_default());
+            cx.run(prepared.unwrap_or_default());
             CorrectionDialog::Closed
         }
         DialogResult::With(CorrectionAction::Cancel) | DialogResult::Dismissed => {
@@ -240,5 +238,5 @@ fn draw_remedies(ui: &mut Ui, cx: &ShellContext<'_>, review: ReviewId) -> Option
 pub fn clear_answers(cx: &mut ShellContext<'_>, member: MemberId) {
     let Some(shown) = cx.shown() else { return };
     let guest = (shown.workspace.me != Some(member)).then_some(member);
-    cx.commit_undoable(&ClearAnswers { review: shown.review.id, guest }, tr!("correct-cleared"));
+    cx.apply_undoable(&ClearAnswers { review: shown.review.id, guest }, tr!("correct-cleared"), "");
 }

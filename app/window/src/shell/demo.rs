@@ -7,6 +7,7 @@ use muster_core::{
     navigation::screen::Screen,
     people::devices::DeviceAgreement,
     text::{advice::Advice, i18n::tr},
+    use_case::commands::GoOnline,
 };
 use muster_demo::Colleagues;
 use muster_sync::{format::address::NetworkMode, node::state::SyncedWorkspace};
@@ -14,7 +15,6 @@ use muster_sync::{format::address::NetworkMode, node::state::SyncedWorkspace};
 use super::page_states::ShellContext;
 use crate::{
     BARS_HEIGHT, app,
-    bridge::requests::GoOnline,
     command::Effect,
     task::Task,
     widgets::{Button, feedback},
@@ -59,7 +59,7 @@ pub(super) fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>, synced: &Synce
     if synced.sync.mode == NetworkMode::Off {
         let text = tr!("shell-demo-offline", name = name);
         if feedback::notice(ui, &text, Some(tr!("shell-demo-go-online"))) {
-            cx.send(GoOnline { workspace: workspace.id, mode: NetworkMode::Loopback });
+            cx.run(GoOnline { workspace: workspace.id, mode: NetworkMode::Loopback });
             cx.push_effect(Effect::Go(Screen::Result));
         }
         return;
@@ -68,7 +68,7 @@ pub(super) fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>, synced: &Synce
     let Some(agreement) = DeviceAgreement::new(synced, review, cx.now) else { return };
     let text = tr!("shell-demo-status", name = name, status = agreement.headline());
     if feedback::notice(ui, &text, Some(tr!("shell-demo-go-offline"))) {
-        cx.send(GoOnline { workspace: workspace.id, mode: NetworkMode::Off });
+        cx.run(GoOnline { workspace: workspace.id, mode: NetworkMode::Off });
     }
 }
 

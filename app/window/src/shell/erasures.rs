@@ -2,17 +2,16 @@
 //! still has.
 
 use egui::{Frame, Panel, Ui};
-use muster_core::{setup::folder::describe_pending_erasure, text::i18n::tr};
+use muster_core::{
+    setup::folder::describe_pending_erasure, text::i18n::tr, use_case::commands::ConfirmErasures,
+};
 use muster_sync::{node::state::SyncedWorkspace, transport::folder::PendingErasure};
 
 use super::page_states::ShellContext;
-use crate::{
-    bridge::requests::ConfirmErasures,
-    widgets::{
-        Button,
-        dialog::{self, DialogResult},
-        feedback, layout, text,
-    },
+use crate::widgets::{
+    Button,
+    dialog::{self, DialogResult},
+    feedback, layout, text,
 };
 
 /// State of the banner and the dialog.
@@ -63,6 +62,6 @@ fn draw_erasure(
     if Button::secondary(tr!("notes-backup-confirm")).ui(ui).clicked() {
         // Otherwise a double click could hit the erasure that moves into this place.
         cx.page_state.erasures.is_open = false;
-        cx.send(ConfirmErasures { workspace: synced.workspace.id, orders: pending.orders.clone() });
+        cx.run(ConfirmErasures { workspace: synced.workspace.id, orders: pending.orders.clone() });
     }
 }

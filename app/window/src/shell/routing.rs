@@ -1,12 +1,13 @@
 //! Connects the pages: draws the one shown with the dialogs above it, and passes on their requests
 //! to each other.
 
-use muster_core::{navigation::screen::Screen, text::i18n::tr};
+use muster_core::{
+    navigation::screen::Screen, text::i18n::tr, use_case::commands::ReplaceRecoveryCode,
+};
 
 use super::{continuation, correct, dropped_files, page_states::ShellContext, steps, versions};
 use crate::{
     answer,
-    bridge::requests::ReplaceRecoveryCode,
     collect::{
         self, SyncActivity,
         ask::{self, data::RequestMedium},
@@ -188,7 +189,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::Remedy(remedy, review) => correct::begin_remedy(cx, remedy, review),
         Route::ClearAnswers(member) => correct::clear_answers(cx, member),
         Route::ReplaceRecoveryCode(workspace) => {
-            cx.page_state.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
+            cx.page_state.recovery_code = cx.start(ReplaceRecoveryCode { workspace });
         }
         Route::NextReview => new_review::start_next(&mut cx.for_setup(), None),
         Route::ContinueWorkspace => continuation::open_dialog(cx),

@@ -29,7 +29,7 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
     match step {
         NextStep::WaitForAnswers { .. } | NextStep::Decide { .. } => go(cx, Screen::Collect),
         NextStep::WaitForOthers(_) => {}
-        NextStep::AcceptLate { subject, .. } => cx.commit(&*subject.accept()),
+        NextStep::AcceptLate { subject, .. } => cx.apply(&*subject.accept()),
         NextStep::CheckReplies(_) => {
             if let Some(shown) = cx.shown() {
                 let replies = waiting::about_questions(shown.workspace, shown.review);
@@ -37,7 +37,7 @@ pub(super) fn take(ctx: &egui::Context, cx: &mut ShellContext<'_>, step: NextSte
             }
         }
         NextStep::Merge(merge) => {
-            cx.commit(&merge);
+            cx.apply(&merge);
             cx.push_effect(Effect::ShowReview(merge.kept));
         }
         NextStep::ResolveConflicts => go(cx, Screen::Conflicts),

@@ -21,7 +21,10 @@ use super::{
     agreement::Agreement,
     free_text::FreeTextEdit,
 };
-use crate::control::op::{RenameTarget, Role, Secrecy, WorkDecision};
+use crate::{
+    content::attachment::AttachFile,
+    control::op::{RenameTarget, Role, Secrecy, WorkDecision},
+};
 
 /// A change that a user requests.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -133,16 +136,22 @@ pub enum Edit {
     OpenFirstReview {
         /// [`Self::CreateAssessment`] or [`Self::Migrate`]; any other edit is refused.
         create: Box<Self>,
-        /// Baselines that select the questions. If empty, those of the assessment apply.
-        baselines: BTreeSet<Name>,
         title: String,
         secrecy: Secrecy,
         due: Option<Date>,
         assignments: Vec<(MemberId, NodeId)>,
     },
+    /// Opens a review, and chooses its questions. This is one edit because the choice needs the
+    /// review's id.
+    OpenWithQuestions {
+        /// [`Self::OpenReview`] or [`Self::OpenFirstReview`]; any other edit is refused.
+        open: Box<Self>,
+        /// Baselines that select the questions. Without any, all are asked.
+        baselines: BTreeSet<Name>,
+    },
     /// Opens a review that took place on an earlier day.
     OpenPastReview {
-        /// [`Self::OpenReview`] or [`Self::OpenFirstReview`]; any other edit is refused.
+        /// One of the three edits above; any other is refused.
         open: Box<Self>,
         /// Day on which it took place.
         day: Date,
@@ -245,6 +254,8 @@ pub enum Edit {
         fingerprint: String,
         /// Optional note with the signature.
         note: String,
+        /// A new author line. It changes the fingerprint, so it is written after that is checked.
+        author: Option<String>,
     },
 }
 
@@ -271,6 +282,22 @@ impl Edit {
             return None;
         };
         Some(*review)
+    }
+
+    /// Returns the answer that the edit gives to the question of `file`, if it gives one.
+    pub fn answer_for(&mut self, file: &AttachFile) -> Option<&mut Answer> {
+        let (review, guest, answers) = if let Self::Answer { review, answers } = self {
+            (*review, None, answers)
+        } else if let Self::Guest(GuestEdit::Answer { guest, review, answers, .. }) = self {
+            (*review, Some(*guest), answers)
+        } else {
+            return None;
+        };
+        if review != file.review || guest != file.guest {
+            return None;
+        }
+        let (_, answer) = answers.iter_mut().find(|(question, _)| *question == file.question)?;
+        answer.as_mut()
     }
 
     /// Returns the assessment whose settings or plan the edit changes, if it does.

@@ -40,6 +40,17 @@ pub struct FinishReview {
 
 impl Intent for FinishReview {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        self.prepare_by(context, None)
+    }
+}
+
+impl FinishReview {
+    /// Prepares the finish. With `author`, the signed report gets that author line.
+    pub fn prepare_by(
+        &self,
+        context: &IntentContext<'_>,
+        author: Option<String>,
+    ) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         workspace.may(Permission::CloseReview(self.review))?;
         let review = workspace.review(self.review)?;
@@ -58,7 +69,7 @@ impl Intent for FinishReview {
         let fingerprint = review.fingerprint.clone();
         let note = self.note.trim().to_owned();
         LimitedText::SignOffNote.check_length(&note, MAX_NOTE)?;
-        edits.push(Edit::Finish { review: review.id, fingerprint, note });
+        edits.push(Edit::Finish { review: review.id, fingerprint, note, author });
         edits.extend(super::MergeReviews::remove_merged(context, review.id));
 
         let marked = workspace.marked_devices_in(review).first().map(|it| it.mark.member);

@@ -17,6 +17,7 @@ use crate::{
     content::{edit::Edit, free_text::UnclearLine},
     control::{Member, ReviewState},
     intent::{Changeset, Intent, IntentContext},
+    review::SubmitAfterSaving,
     rights::{Permission, refusal::Refusal},
     snapshot::{LaneAccess, LaneView, Review, Workspace},
 };
@@ -166,7 +167,8 @@ impl MergeReviews {
             && is_sent(lane)
             && present.is_none_or(|it| it.answers.is_empty() || is_sent(it))
         {
-            changes = changes.then(SubmitAnswers { review, guest }.prepare_after_answers(context)?);
+            changes =
+                changes.then(SubmitAfterSaving(SubmitAnswers { review, guest }).prepare(context)?);
         }
         Ok(changes)
     }

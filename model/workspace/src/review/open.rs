@@ -136,13 +136,10 @@ impl OpenReview {
         Ok(())
     }
 
-    /// Returns the first estimate with answers that has to be continued in place of this review.
+    /// Returns the first estimate with work in it that has to be continued in place of this review.
     pub fn estimate_to_continue<'a>(&self, workspace: &'a Workspace) -> Option<&'a Review> {
         let last = self.assessment.last_review(workspace)?;
-        if self.date.is_none()
-            && workspace.is_first_estimate(last)
-            && !last.respondents().is_empty()
-        {
+        if self.date.is_none() && workspace.is_first_estimate(last) && workspace.has_work(last) {
             Some(last)
         } else {
             None
@@ -163,7 +160,15 @@ impl OpenReview {
             workspace.may_be_assigned(*member)?;
             check_node(framework, node)?;
         }
-        self.edit(workspace)
+        let edit = self.edit(workspace)?;
+        Ok(match &self.assessment {
+            ReviewedAssessment::New(_, baselines) if !baselines.is_empty() => {
+                Edit::OpenWithQuestions { open: Box::new(edit), baselines: baselines.clone() }
+            }
+            ReviewedAssessment::New(..)
+            | ReviewedAssessment::Existing(_)
+            | ReviewedAssessment::Migrated(_) => edit,
+        })
     }
 
     fn edit(&self, workspace: &Workspace) -> Result<Edit, Refusal> {
@@ -171,7 +176,7 @@ impl OpenReview {
         let secrecy = self.secrecy;
         let due = self.due;
         let assignments = self.assignments.iter().cloned().collect();
-        let (create, baselines) = match &self.assessment {
+        let create = match &self.assessment {
             &ReviewedAssessment::Existing(assessment) => {
                 return Ok(Edit::OpenReview { assessment, title, secrecy, due, assignments });
             }
@@ -179,23 +184,27 @@ impl OpenReview {
                 if let Some(assessment) = migrate.successor(workspace)?.map(|it| it.id) {
                     return Ok(Edit::OpenReview { assessment, title, secrecy, due, assignments });
                 }
-                (migrate.edit(), BTreeSet::new())
+                migrate.edit()
             }
-            ReviewedAssessment::New(create, baselines) => {
-                (create.edit(workspace)?, baselines.clone())
-            }
+            ReviewedAssessment::New(create, _) => create.edit(workspace)?,
         };
         let create = Box::new(create);
-        Ok(Edit::OpenFirstReview { create, baselines, title, secrecy, due, assignments })
+        Ok(Edit::OpenFirstReview { create, title, secrecy, due, assignments })
     }
-}
 
-impl Intent for OpenReview {
-    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+    /// Prepares the opening. `baselines` replace those that the review would have.
+    pub fn prepare_asking(
+        &self,
+        context: &IntentContext<'_>,
+        baselines: Option<BTreeSet<Name>>,
+    ) -> Result<Changeset, Refusal> {
         let workspace = context.workspace;
         let mut edit = self.checked_edit(context)?;
         if self.estimate_to_continue(workspace).is_some() {
             return Err(Refusal::EstimateToContinue);
+        }
+        if let Some(baselines) = baselines {
+            edit = Edit::OpenWithQuestions { open: Box::new(edit), baselines };
         }
         if let Some(day) = self.date {
             edit = Edit::OpenPastReview { open: Box::new(edit), day, imported: None };
@@ -203,6 +212,12 @@ impl Intent for OpenReview {
         let start = self.date.unwrap_or(context.today);
         let past = self.due.filter(|it| *it < start).map(Caution::PastDue);
         Ok(Changeset::new(context, vec![edit]).with_cautions(past))
+    }
+}
+
+impl Intent for OpenReview {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        self.prepare_asking(context, None)
     }
 }
 

@@ -5,13 +5,14 @@ use muster_base::{
     time::Date,
 };
 use muster_scoring::{
-    answer::{Answer, AnswerRoute, evidence::Evidence},
+    answer::{Answer, AnswerRoute, check::AnswerError, evidence::Evidence},
     framework::Node,
 };
 
 use super::ImportReplies;
 use crate::{
     content::{
+        attachment::AttachFile,
         edit::{Edit, GuestEdit},
         free_text::{LineTopic, UnclearLine},
     },
@@ -144,6 +145,17 @@ impl Intent for RecordAnswers {
     }
 }
 
+/// The answer may still be being saved, so the node checks that there is one.
+impl Intent for AttachFile {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        context.workspace.may(Permission::Answer(self.review, self.guest))?;
+        if let Some(day) = self.date.filter(|it| *it > context.today) {
+            return Err(AnswerError::InFuture(self.question.clone(), day).into());
+        }
+        Ok(self.clone().into())
+    }
+}
+
 /// Adds a piece of evidence to an answer, unless the answer has it.
 ///
 /// # Errors
@@ -232,7 +244,7 @@ impl Intent for ClearAnswers {
 
 #[cfg(test)]
 mod tests {
-    use muster_scoring::answer::{AnswerBasis, AnswerValue, Recording, check::AnswerError};
+    use muster_scoring::answer::{AnswerBasis, AnswerValue, Recording};
 
     use super::*;
     use crate::{

@@ -48,15 +48,17 @@ impl Intent for SubmitAnswers {
             questions,
             guest: guest.and_then(|it| workspace.members.get(&it)).map(|it| it.name.clone()),
         });
-        Ok(self.prepare_after_answers(context)?.with_cautions(conflicts))
+        Ok(SubmitAfterSaving(*self).prepare(context)?.with_cautions(conflicts))
     }
 }
 
-impl SubmitAnswers {
-    /// Prepares the submission of answers that are still being saved, and so are missing from the
-    /// snapshot.
-    pub fn prepare_after_answers(self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
-        let Self { review, guest } = self;
+/// Submits answers that are still being saved, and so are missing from the snapshot.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct SubmitAfterSaving(pub SubmitAnswers);
+
+impl Intent for SubmitAfterSaving {
+    fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
+        let Self(SubmitAnswers { review, guest }) = *self;
         context.workspace.may(Permission::Submit(review, guest))?;
         let edit = match guest {
             Some(guest) => Edit::Guest(GuestEdit::Submit { guest, review }),

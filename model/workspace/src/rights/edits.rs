@@ -86,6 +86,7 @@ impl Workspace {
             | Edit::Migrate { .. }
             | Edit::OpenReview { .. }
             | Edit::OpenFirstReview { .. }
+            | Edit::OpenWithQuestions { .. }
             | Edit::OpenPastReview { .. }
             | Edit::ExtendReview { .. }
             | Edit::Assign { .. }

@@ -229,6 +229,16 @@ impl Review {
         self.earlier_agreement(question)?.agreement.value.as_ref()?.option()
     }
 
+    /// Returns the default reason for agreeing on `value`: last time's, if the level stays.
+    pub fn suggested_reason(&self, question: &NodeId, value: Option<&AnswerValue>) -> &str {
+        let level = value.and_then(AnswerValue::option);
+        if level.is_some() && level == self.standing_level(question) {
+            self.standing_reason(question)
+        } else {
+            ""
+        }
+    }
+
     /// Returns the reason that an earlier review agreed on for the [standing
     /// level](Self::standing_level) of `question`; empty if there is none.
     pub fn standing_reason(&self, question: &NodeId) -> &str {

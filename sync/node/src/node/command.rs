@@ -6,8 +6,8 @@
 use std::{fmt, path::PathBuf};
 
 use muster_base::{
-    ids::{DeviceId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
-    time::{Date, Timestamp},
+    ids::{DeviceId, EnvelopeId, WorkspaceId},
+    time::Timestamp,
 };
 use muster_model::rights::refusal::Refusal;
 
@@ -99,26 +99,6 @@ pub enum BundleImportMode {
     Apply,
 }
 
-/// A file for the answer to a question.
-#[derive(Clone, PartialEq, Eq)]
-pub struct AttachedFile {
-    pub review: ReviewId,
-    /// The guest who gave the answer; `None` for the user's own.
-    pub guest: Option<MemberId>,
-    pub question: NodeId,
-    pub name: String,
-    pub bytes: Vec<u8>,
-    /// Kind of evidence; may be empty.
-    pub kind: String,
-    pub date: Option<Date>,
-}
-
-impl fmt::Debug for AttachedFile {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Attached({:?}, {} bytes)", self.name, self.bytes.len())
-    }
-}
-
 /// A new recovery code, which can restore ownership. It isn't stored, so it can be shown only once.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewRecoveryCode {
@@ -126,15 +106,6 @@ pub struct NewRecoveryCode {
     pub workspace: WorkspaceId,
     /// The code as the user writes it down.
     pub text: String,
-}
-
-/// A file that was attached. The answer that names it is on disk.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Attached {
-    /// Id under which the answer refers to the file.
-    pub file: FileId,
-    /// The envelopes written; empty if the answer had the file already.
-    pub envelopes: Vec<EnvelopeId>,
 }
 
 /// An attached file, decrypted.

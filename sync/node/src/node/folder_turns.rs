@@ -71,7 +71,7 @@ impl FolderTurns {
 /// Takes turns with all folders for as long as the node runs. The returned future doesn't keep the
 /// node running.
 pub(super) fn take_turns(handle: &NodeHandle) -> impl Future<Output = ()> + use<> {
-    let NodeHandle { requests, node_state, events, folder_turns } = handle.clone();
+    let NodeHandle { requests, node_state, events, folder_turns, data_dir } = handle.clone();
     let requests = requests.downgrade();
     let events = events.downgrade();
     async move {
@@ -81,7 +81,8 @@ pub(super) fn take_turns(handle: &NodeHandle) -> impl Future<Output = ()> + use<
             let Some((requests, events)) = requests.zip(events.upgrade()) else { return };
             let node_state = node_state.clone();
             let folder_turns = Arc::clone(&folder_turns);
-            let handle = NodeHandle { requests, node_state, events, folder_turns };
+            let data_dir = Arc::clone(&data_dir);
+            let handle = NodeHandle { requests, node_state, events, folder_turns, data_dir };
             handle.wait_until_loaded().await;
             handle.visit_all_folders(urgency).await;
         }
@@ -324,8 +325,8 @@ impl NodeHandle {
         .await
     }
 
-    /// Stops using the folder at `path`, which needn't exist any more. Its files stay. See also
-    /// [`Self::leave_folder`].
+    /// Stops using the folder at `path`, which needn't exist any more. Its files stay. See
+    /// [`Self::leave_folder`] for the result.
     ///
     /// # Errors
     ///
@@ -334,8 +335,8 @@ impl NodeHandle {
         &self,
         workspace: WorkspaceId,
         path: PathBuf,
-    ) -> Result<(), CommandError> {
-        self.leave_folder(workspace, path, None).await.map(drop)
+    ) -> Result<bool, CommandError> {
+        self.leave_folder(workspace, path, None).await
     }
 
     /// Removes the folder at `path`. If it is shared and the user is a facilitator, it first gets a

@@ -5,7 +5,7 @@
 //!
 //! **Invariant:** the published state contains a change before the method that made it returns.
 
-use std::{collections::BTreeMap, future, pin::Pin, sync::Arc, time::Duration};
+use std::{collections::BTreeMap, future, path::Path, pin::Pin, sync::Arc, time::Duration};
 
 use muster_base::ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_model::{
@@ -20,9 +20,9 @@ use super::{
     actor::NodeActor,
     clock,
     command::{
-        Attached, AttachedFile, BundleImportMode, CommandError, Committed, EmailFile, ExportedFile,
-        ImportedBundle, JoinDecision, JoinFile, NewRecoveryCode, OpenedFile, RestoreRequest,
-        RestoreSource, SyncSummary,
+        BundleImportMode, CommandError, Committed, EmailFile, ExportedFile, ImportedBundle,
+        JoinDecision, JoinFile, NewRecoveryCode, OpenedFile, RestoreRequest, RestoreSource,
+        SyncSummary,
     },
     folder_turns::FolderTurns,
     open_workspace::OpenWorkspace,
@@ -73,6 +73,7 @@ pub struct NodeHandle {
     pub(super) node_state: watch::Receiver<Arc<NodeState>>,
     pub(super) events: broadcast::Sender<NodeEvent>,
     pub(super) folder_turns: Arc<FolderTurns>,
+    pub(super) data_dir: Arc<Path>,
 }
 
 /// The node and its workspaces.
@@ -80,6 +81,11 @@ impl NodeHandle {
     /// Returns a receiver that always holds the latest state.
     pub fn watch_state(&self) -> watch::Receiver<Arc<NodeState>> {
         self.node_state.clone()
+    }
+
+    /// Returns the data directory.
+    pub fn data_dir(&self) -> &Path {
+        &self.data_dir
     }
 
     /// Returns a receiver of future events.
@@ -338,7 +344,8 @@ impl NodeHandle {
     ///
     /// [`CommandError::Refused`] if an edit doesn't pass the replica's checks, usually because the
     /// workspace has changed since the changeset was made. A new name of the workspace is also
-    /// refused if another open workspace has it.
+    /// refused if another open workspace has it. [`CommandError::File`] with `TooLarge` or
+    /// `OverQuota` if a file exceeds a limit.
     pub async fn commit(
         &self,
         workspace: WorkspaceId,
@@ -353,20 +360,6 @@ impl NodeHandle {
             self.folder_turns.ask_for_turn(Urgency::Now);
         }
         Ok(committed)
-    }
-
-    /// Attaches a file to an answer of the user, or of a guest.
-    ///
-    /// # Errors
-    ///
-    /// - [`CommandError::Refused`] as for the intent `AddEvidence`
-    /// - [`CommandError::File`] with `TooLarge` or `OverQuota` if the file exceeds a limit
-    pub async fn attach(
-        &self,
-        workspace: WorkspaceId,
-        attached: AttachedFile,
-    ) -> Result<Attached, CommandError> {
-        self.run_in(workspace, |open| open.attach_file(attached)).await
     }
 
     /// Records requests to members, or what became of them, and returns all requests.
@@ -856,10 +849,11 @@ impl NodeHandle {
     /// Invalid records in an intact bundle aren't an error. The summary reports them.
     pub async fn import_bundle(
         &self,
-        bytes: Vec<u8>,
+        bytes: impl Into<Arc<Vec<u8>>>,
         passphrase: Option<Passphrase>,
         mode: BundleImportMode,
     ) -> Result<ImportedBundle, CommandError> {
+        let bytes = bytes.into();
         self.run(move |actor| actor.import_bundle(&bytes, passphrase.as_ref(), mode)).await
     }
 }

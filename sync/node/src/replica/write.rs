@@ -25,10 +25,10 @@ mod sign_off;
 pub(super) mod submission;
 pub(super) mod unsent;
 
-use std::{collections::BTreeSet, iter};
+use std::iter;
 
 use muster_base::{
-    ids::{AssessmentId, EnvelopeId, FrameworkHash, Name, NodeId, ReviewId, StreamId},
+    ids::{AssessmentId, EnvelopeId, FrameworkHash, NodeId, ReviewId, StreamId},
     time::Timestamp,
 };
 use muster_model::{
@@ -248,9 +248,9 @@ impl Replica {
                 self.create_assessment(&pack, &title, &scope, now)
             }
             Edit::Migrate { from, pack } => self.migrate_assessment(from, &pack, now),
-            Edit::OpenReview { .. } | Edit::OpenFirstReview { .. } => {
-                self.write_opening(edit, None, now)
-            }
+            Edit::OpenReview { .. }
+            | Edit::OpenFirstReview { .. }
+            | Edit::OpenWithQuestions { .. } => self.write_opening(edit, None, now),
             Edit::ExtendReview { open } => self.extend_review(*open, now),
             Edit::OpenPastReview { open, day, imported } => {
                 self.open_past_review(*open, day, imported, now)
@@ -286,8 +286,9 @@ impl Replica {
             Edit::SignOff { review, fingerprint, note } => {
                 self.sign_off(review, &fingerprint, note.trim(), now)
             }
-            Edit::Finish { review, fingerprint, note } => {
-                self.finish_review(review, &fingerprint, note.trim(), now)
+            Edit::Finish { review, fingerprint, note, author } => {
+                self.check_fingerprint(review, &fingerprint)?;
+                self.finish_review(review, note.trim(), author, now)
             }
         }
     }
@@ -438,24 +439,43 @@ impl Replica {
         self.write_one(op, now)
     }
 
-    /// Writes [`Edit::OpenReview`] or [`Edit::OpenFirstReview`], and refuses any other edit.
+    /// Writes an edit that opens a review, and refuses any other.
     pub(super) fn write_opening(
         &mut self,
         edit: Edit,
         date: Option<ReviewDate>,
         now: Timestamp,
     ) -> WriteResult {
+        if let Edit::OpenWithQuestions { open, baselines } = edit {
+            let mut ids = self.write_opening(*open, date, now)?;
+            let workspace = self.snapshot();
+            let opened = ids.iter().find_map(|it| workspace.reviews.get(&ReviewId::of_op(*it)));
+            let opened = opened.ok_or(Refusal::NoReview)?;
+            if opened.settings.baselines() != baselines {
+                let settings = [Setting::Baselines(baselines)];
+                ids.extend(self.write_settings(
+                    opened.assessment,
+                    Some(opened.id),
+                    &settings,
+                    now,
+                )?);
+            }
+            return Ok(ids);
+        }
         if let Edit::OpenReview { assessment, title, secrecy, due, assignments } = edit {
             let op = Op::OpenReview { assessment, title, secrecy, due, assignments, date };
             return self.open_review(op, now);
         }
-        let Edit::OpenFirstReview { create, baselines, title, secrecy, due, assignments } = edit
-        else {
+        let Edit::OpenFirstReview { create, title, secrecy, due, assignments } = edit else {
             return refuse_edit(Refusal::NoReview);
         };
-        let open =
-            |assessment| Op::OpenReview { assessment, title, secrecy, due, assignments, date };
-        self.open_first_review(*create, open, baselines, now)
+        let mut ids = self.write_edit(*create, now)?;
+        let mut created = ids.iter().copied().map(AssessmentId::of_op);
+        let assessment = created.find(|it| self.control().assessments.contains_key(it));
+        let assessment = assessment.ok_or(Refusal::NoAssessment)?;
+        let op = Op::OpenReview { assessment, title, secrecy, due, assignments, date };
+        ids.extend(self.open_review(op, now)?);
+        Ok(ids)
     }
 
     fn open_review(&mut self, op: Op, now: Timestamp) -> WriteResult {
@@ -476,32 +496,6 @@ impl Replica {
         self.store_previous_ratings(ReviewId::of_op(opening), now)?;
         self.clear_foreign_author(ReviewId::of_op(opening), now)?;
         Ok(vec![opening])
-    }
-
-    /// Writes the edit `create`, and then the review that `open` describes for the new assessment,
-    /// with its baselines.
-    fn open_first_review(
-        &mut self,
-        create: Edit,
-        open: impl FnOnce(AssessmentId) -> Op,
-        baselines: BTreeSet<Name>,
-        now: Timestamp,
-    ) -> WriteResult {
-        let mut ids = self.write_edit(create, now)?;
-        let mut created = ids.iter().copied().map(AssessmentId::of_op);
-        let assessment = created.find(|it| self.control().assessments.contains_key(it));
-        let assessment = assessment.ok_or(Refusal::NoAssessment)?;
-        ids.extend(self.open_review(open(assessment), now)?);
-        if !baselines.is_empty() {
-            let review = ids.last().copied().map(ReviewId::of_op);
-            ids.extend(self.write_settings(
-                assessment,
-                review,
-                &[Setting::Baselines(baselines)],
-                now,
-            )?);
-        }
-        Ok(ids)
     }
 
     /// Writes the reveal. It names each lane's heads that count, and publishes the lane keys that

@@ -42,7 +42,7 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         }
         Edit::CreateAssessment { pack: _, title, scope } => vec![title.clone(), scope.clone()],
         Edit::OpenReview { assessment: _, title, secrecy: _, due, assignments }
-        | Edit::OpenFirstReview { create: _, baselines: _, title, secrecy: _, due, assignments } => {
+        | Edit::OpenFirstReview { create: _, title, secrecy: _, due, assignments } => {
             let mut out = vec![title.clone()];
             out.extend(due.iter().map(ToString::to_string));
             out.extend(assignments.iter().map(|(_, node)| node.to_string()));
@@ -52,8 +52,11 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         Edit::Assign { review: _, member: _, add, remove: _ } => {
             add.iter().map(ToString::to_string).collect()
         }
-        Edit::SignOff { review: _, fingerprint, note }
-        | Edit::Finish { review: _, fingerprint, note } => vec![fingerprint.clone(), note.clone()],
+        Edit::SignOff { review: _, fingerprint, note } => vec![fingerprint.clone(), note.clone()],
+        Edit::Finish { review: _, fingerprint, note, author } => {
+            vec![fingerprint.clone(), note.clone(), author.clone().unwrap_or_default()]
+        }
+        Edit::OpenWithQuestions { open: _, baselines: _ } => Vec::new(),
         Edit::CorrectReview { review: _, reason } => vec![reason.clone()],
         Edit::Rename { of: _, to } => vec![to.clone()],
         Edit::SetDue { review: _, due } => due.iter().map(ToString::to_string).collect(),

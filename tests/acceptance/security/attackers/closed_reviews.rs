@@ -94,7 +94,7 @@ async fn a_facilitator_with_a_modified_program_changes_nothing_in_a_closed_revie
     let high = options.last().unwrap().clone();
     ana.edit(Edit::Agree { review, agreed: vec![(question.clone(), Some(agreement(low)))] }).await;
     let fingerprint = ana.snapshot().reviews[&review].fingerprint.clone();
-    ana.edit(Edit::Finish { review, fingerprint, note: String::new() }).await;
+    ana.edit(Edit::Finish { review, fingerprint, note: String::new(), author: None }).await;
     ben.sync_with(ana).await;
     let before = signed_result(ana, review);
     mallory.sync(&ana_address).await;

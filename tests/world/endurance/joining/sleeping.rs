@@ -6,11 +6,12 @@
 use std::time::Duration;
 
 use muster_base::ids::ReviewId;
-use muster_model::{content::edit::Edit, control::op::Role, intent::Changeset};
-use muster_sync::node::{
-    command::{AttachedFile, CommandError},
-    state::delivery::DeliveryStage,
+use muster_model::{
+    content::{attachment::AttachFile, edit::Edit},
+    control::op::Role,
+    intent::Changeset,
 };
+use muster_sync::node::{command::CommandError, state::delivery::DeliveryStage};
 
 use super::{Device, Team, invitation, question, setting};
 
@@ -21,16 +22,16 @@ async fn change_answer(ben: &Device, review: ReviewId, level: usize) -> Result<(
         let edit = Edit::Answer { review, answers: vec![(question, Some(answer.clone()))] };
         return ben.node.commit(ben.id(), Changeset::unchecked(vec![edit])).await.map(drop);
     }
-    let file = AttachedFile {
+    let file = AttachFile {
         review,
         guest: None,
         question,
         name: "evidence".to_owned(),
-        bytes: vec![7; level << 18],
+        bytes: vec![7; level << 18].into(),
         kind: String::new(),
         date: None,
     };
-    ben.node.attach(ben.id(), file).await.map(drop)
+    ben.node.commit(ben.id(), file.into()).await.map(drop)
 }
 
 async fn send_change(ben: &Device, review: ReviewId, level: usize) {

@@ -70,6 +70,7 @@ impl Team {
                 review: review.id,
                 fingerprint: review.fingerprint.clone(),
                 note: String::new(),
+                author: None,
             },
             Move::RunReview => {
                 let review = self.open_review(device, review.secrecy)?;

@@ -31,7 +31,7 @@ pub(super) async fn run(
         review: Some(context.review.id),
         entries,
     };
-    session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
+    session.apply(&intent, UserConsent::Missing).await?;
     out.line(format!("Deleted the action “{}”", action.title))?;
     out.json(json!({ "deleted": action.id }))
 }

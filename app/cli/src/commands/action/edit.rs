@@ -68,7 +68,7 @@ pub(super) async fn run(
     if let Some(state) = status {
         intents.push(Box::new(SetActionState { review: context.review.id, action: id, state }));
     }
-    session.commit(context.workspace(), &intents, UserConsent::Missing).await?;
+    session.apply(&intents, UserConsent::Missing).await?;
     if status.is_some()
         && let Some(row) = session
             .context()?

@@ -124,7 +124,7 @@ async fn ask(
     let next = if takes_note && note.is_none() { Move::Stop } else { Move::Forward };
     let answer = AnswerPatch { value, note, basis: None, evidence: None }.applied_to(stored);
     let record = context.record(vec![(question.id.clone(), answer)]);
-    session.commit(context.workspace(), &record, UserConsent::Missing).await?;
+    session.apply(&record, UserConsent::Missing).await?;
     Ok(next)
 }
 

@@ -6,9 +6,10 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::folder,
     text::advice::{self, Advice},
+    use_case::app_node::AppNode,
 };
 use muster_sync::{
-    node::{NodeHandle, clock, command::CommandError, state::NodeState},
+    node::{clock, command::CommandError, state::NodeState},
     transport::folder::{FileFlaw, FolderKind},
 };
 
@@ -101,7 +102,7 @@ pub(super) async fn try_restores(session: &CliSession) -> Vec<HealthFinding> {
 
 /// Tries a restore from the backup at `path`, and writes its damaged files again.
 async fn try_restore(
-    node: &NodeHandle,
+    node: &AppNode,
     workspace: WorkspaceId,
     path: &Path,
 ) -> Result<HealthFinding, CommandError> {

@@ -50,6 +50,6 @@ pub(super) async fn run(
     let mut all = suggested.map_or_default(|it| it.entries);
     all.extend(entries);
     let intent = ChangeFinding { review: context.review.id, id, entries: all };
-    session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
+    session.apply(&intent, UserConsent::Missing).await?;
     plan::print_saved_finding(session, &intent.id, out)
 }

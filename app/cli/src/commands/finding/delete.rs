@@ -36,7 +36,7 @@ pub(super) async fn run(
         id: finding.id,
         reason: args.reason.unwrap_or_default(),
     };
-    session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
+    session.apply(&intent, UserConsent::Missing).await?;
     let view = session.context()?.plan_view();
     if view.all_findings().any(|it| it.finding.id == intent.id) {
         return crate::shared::plan::print_saved_finding(session, &intent.id, out);

@@ -65,7 +65,6 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.context()?;
-    let workspace = context.workspace();
     let review = context.review.id;
     let row = context.find_finding(&args.finding)?;
     let id = &row.finding.id;
@@ -108,7 +107,7 @@ pub(super) async fn run(
             retest,
         }));
     }
-    session.commit(workspace, &intents, UserConsent::Missing).await?;
+    session.apply(&intents, UserConsent::Missing).await?;
     plan::print_saved_finding(session, id, out)
 }
 

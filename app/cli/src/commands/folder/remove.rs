@@ -2,7 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_core::{setup::add_folder::is_same_place, text::i18n::tr};
+use muster_core::{
+    setup::add_folder::is_same_place,
+    text::i18n::tr,
+    use_case::commands::{RemoveFolder, TurnFolderOff},
+};
 use muster_sync::transport::folder::FolderKind;
 use serde_json::json;
 
@@ -32,8 +36,9 @@ pub(super) async fn run(
     }
     let place = path.display();
     let synced = session.synced_workspace()?;
-    let is_announced =
-        session.node().leave_folder(synced.workspace.id, path.to_owned(), None).await?;
+    let is_announced = session
+        .carry_out(&RemoveFolder { workspace: synced.workspace.id, path: path.to_owned() })
+        .await?;
     out.line(format!("“{}” no longer uses {place}. The files in it stay", synced.workspace.name))?;
     if is_announced {
         out.line("A notice there names your other shared folder, so that colleagues can follow.")?;
@@ -55,7 +60,7 @@ async fn turn_off(session: &CliSession, path: &Path, out: &mut CliOutput) -> Res
             "`muster folder list` shows it",
         ));
     }
-    session.node().turn_folder_off(synced.workspace.id).await?;
+    session.carry_out(&TurnFolderOff { workspace: synced.workspace.id }).await?;
     out.line(tr!("state-folder-off-means"))?;
     out.json(json!({ "removed": place.to_string() }))
 }

@@ -6,6 +6,7 @@ use muster_core::{
     collect::delivery::{ReceivedAnswers, received_answers},
     import::file_kind::FileKind,
     people::waiting::WaitingItem,
+    use_case::commands::AnswerRequestFile,
 };
 use muster_model::people::DecideRequest;
 use muster_sync::{
@@ -51,7 +52,7 @@ pub(super) async fn run(
     let request = find::request(workspace, &args.who)?;
     let device = request.card.device;
     let name = workspace.requester_name(request);
-    session.commit(workspace, &DecideRequest::Accept(device), args.yes.into()).await?;
+    session.apply(&DecideRequest::Accept(device), args.yes.into()).await?;
     out.line(format!("{name} is in"))?;
     waiting::settle_admission(session, &session.synced_workspace()?.workspace, device, out).await?;
     out.json(json!({ "accepted": device, "name": name }))
@@ -65,7 +66,7 @@ async fn answer_file(
 ) -> Result<(), Failure> {
     let decision = if args.yes { JoinDecision::Admit } else { JoinDecision::AsTicketAllows };
     let JoinFile { workspace, device, name, bytes, has_reply } =
-        session.node().answer_request_file(bytes, decision).await?;
+        session.carry_out(&AnswerRequestFile { bytes, decision }).await?;
     let node_state = session.node_state();
     let workspace =
         &node_state.workspaces.get(&workspace).ok_or(CommandError::NoWorkspace)?.workspace;

@@ -20,7 +20,7 @@ use serde_json::json;
 use crate::{
     arguments::{UserConsent, files},
     output::{CliOutput, failure::Failure},
-    session::{CliSession, ReviewContext, prepare},
+    session::{CliSession, ReviewContext},
     shared::{
         area::{ShareChoices, ShareOptions},
         member_table,
@@ -102,7 +102,7 @@ pub(super) async fn run(
     if args.dry_run {
         return print_rows(&session.context()?, &guests, out);
     }
-    let implied = team::describe_implied(workspace, &prepare(workspace, &guests)?);
+    let implied = team::describe_implied(workspace, session.prepare(&guests)?.changes());
     let case = AddPeople::new(workspace, guests, Vec::new());
     let outcome = session.run(&case, UserConsent::Missing).await?;
     out.describe(&outcome)?;

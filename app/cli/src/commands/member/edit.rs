@@ -88,10 +88,10 @@ pub(super) async fn run(
     if let Some(role) = args.role {
         changes.push(Box::new(SetRole { member, role: role.into() }));
     }
-    let committed = session.commit(&synced.workspace, &changes, args.yes.into()).await?;
-    recovery_code::print_new_code(committed.recovery_code.clone(), out)?;
+    let outcome = session.apply(&changes, args.yes.into()).await?;
+    recovery_code::print_new_code(outcome.recovery_code.clone(), out)?;
     let members = member_table::print(session, |it| it.id == member, out)?;
-    out.json(json!({ "members": members, "recovery": committed.recovery_code }))
+    out.json(json!({ "members": members, "recovery": outcome.recovery_code }))
 }
 
 /// Replaces the invitation of `name`, because it carries their role and questions.

@@ -36,11 +36,10 @@ pub(super) async fn run(
         let author = RemovedAuthor::Member(&member.name);
         note_unsynced(sync_before_removal(session, &before.workspace, author).await, consent, out)?;
     }
-    let (outcome, new_code) =
-        session.run_with_code(&ErasePerson(member.id), consent.into()).await?;
+    let outcome = session.run(&ErasePerson(member.id), consent).await?;
 
     if !member.guest && member.removed.is_none() {
         note_folder_access(&before, &member.name, out)?;
     }
-    recovery_code::print_outcome(&outcome, new_code, out)
+    recovery_code::print_outcome(&outcome, out)
 }

@@ -50,9 +50,9 @@ pub(super) async fn run(
     if let Some(path) = &args.out {
         files::check_can_write(path, Overwrite::Never)?;
     }
-    let (outcome, code) = session.run_with_code(&case, UserConsent::from(args.yes).into()).await?;
+    let outcome = session.run(&case, UserConsent::from(args.yes)).await?;
     // The code comes first, so that it isn't lost if the file can't be written.
-    let printed = recovery_code::print_outcome(&outcome, code, out);
+    let printed = recovery_code::print_outcome(&outcome, out);
     if let Some(path) = &args.out {
         let bundle = session.node().export_bundle(workspace.id, None, None).await?;
         files::write_file(path, &bundle.bytes, Overwrite::Never)?;

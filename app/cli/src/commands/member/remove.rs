@@ -77,7 +77,7 @@ async fn remove_member(
         out.note(format!("{}. {}", warning.headline, warning.remedy))?;
     }
     note_older_devices(&synced, out)?;
-    let new_code = session.commit(workspace, &intent, consent).await?.recovery_code;
+    let new_code = session.apply(&intent, consent).await?.recovery_code;
     out.line(if is_me {
         format!("You left “{}”", workspace.name)
     } else {
@@ -130,7 +130,7 @@ async fn revoke_device(
         out.note(format!("“{name}” was last seen {}.", local_time::format_minute(seen)))?;
     }
     note_older_devices(&synced, out)?;
-    session.commit(&synced.workspace, &RevokeDevice(card.device), consent).await?;
+    session.apply(&RevokeDevice(card.device), consent).await?;
     out.line(format!("“{name}” of {} was removed", member.name))?;
     note_folder_access(&synced, &format!("“{name}”"), out)?;
     if session.synced_workspace()?.workspace.leaves_new_key_to_others() {

@@ -4,6 +4,7 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::{example, recovery::Recovery},
     text::{i18n::tr, labels},
+    use_case::commands::RemoveWorkspace,
 };
 use muster_sync::node::{clock, state::UnopenedWorkspace};
 use serde_json::json;
@@ -40,7 +41,7 @@ pub(super) async fn run(
             let remedy = format!("{} To continue, use --yes", tr!("home-remove-unopened-about"));
             return Err(Failure::decision(headline, remedy));
         }
-        session.node().remove_workspace(workspace).await?;
+        session.carry_out(&RemoveWorkspace { workspace }).await?;
         out.line("The organisation's data was deleted from this device")?;
         return out.json(json!({ "removed": workspace }));
     }
@@ -67,7 +68,7 @@ pub(super) async fn run(
     if recovery.offers_code(&synced) && !synced.sync.folders.is_empty() && out.can_ask() {
         safety::hand_over_code(session, &synced, out).await?;
     }
-    session.node().remove_workspace(workspace).await?;
+    session.carry_out(&RemoveWorkspace { workspace }).await?;
     out.line(format!("“{}” was deleted from this device", synced.workspace.name))?;
     out.json(json!({ "removed": workspace }))
 }

@@ -24,7 +24,7 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     let before = &session.synced_workspace()?.workspace;
     let rename = Rename { of: RenameTarget::Workspace, to: args.name };
-    session.commit(before, &rename, UserConsent::Missing).await?;
+    session.apply(&rename, UserConsent::Missing).await?;
     let name = &session
         .node_state()
         .workspaces

@@ -1,7 +1,7 @@
 //! `muster org protect`.
 
+use muster_core::setup::protect_key::{KeyChoice, ProtectKey};
 use muster_sync::node::state::unfinished::StepKind;
-use muster_system::keychain;
 use serde_json::json;
 
 use crate::{
@@ -26,26 +26,16 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
-    let node = session.node();
     let workspace = synced.workspace.id;
-    let state = match args.with {
-        Protection::Passphrase => {
-            node.protect(workspace, Some(files::read_new_passphrase()?)).await?;
-            "opens with this passphrase only. If you forget it, you need the recovery code or a new invitation"
-        }
-        Protection::Keychain => {
-            keychain::protect(node, session.data_dir(), workspace).await.map_err(|err| {
-                let remedy =
-                    "Log in to a desktop that has one, or use `muster org protect passphrase`";
-                Failure::failed(format!("The key file stays as it is: {err}"), remedy)
-            })?;
-            "is protected by this computer's keychain"
-        }
-        Protection::None => {
-            node.protect(workspace, None).await?;
-            "is no longer protected"
-        }
+    let (key, state) = match args.with {
+        Protection::Passphrase => (
+            KeyChoice::Passphrase(files::read_new_passphrase()?),
+            "opens with this passphrase only. If you forget it, you need the recovery code or a new invitation",
+        ),
+        Protection::Keychain => (KeyChoice::Keychain, "is protected by this computer's keychain"),
+        Protection::None => (KeyChoice::Plain, "is no longer protected"),
     };
+    session.carry_out(&ProtectKey { workspace, key }).await?;
     session.require_finished(workspace, &[StepKind::DeleteKeyCopy])?;
     out.line(format!("The key file of “{}” {state}", synced.workspace.name))?;
     out.note("Earlier copies of the key file open as before.")?;

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use muster_core::use_case::commands::{EraseRecoveryCode, ReplaceRecoveryCode};
 use muster_model::rights::Permission;
 use serde_json::json;
 
@@ -31,14 +32,13 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
-    let node = session.node();
     let workspace = synced.workspace.id;
     let name = &synced.workspace.name;
     synced.workspace.may(Permission::ReplaceRecoveryCode)?;
     if let Some(file) = &args.file {
         safety::check_code_path(session, &synced, file)?;
     }
-    let code = if let Some(kept) = node.kept_recovery_code(workspace).await? {
+    let code = if let Some(kept) = session.node().kept_recovery_code(workspace).await? {
         kept.to_text()
     } else if !args.yes && !synced.workspace.lacks_recovery_code() {
         return Err(Failure::decision(
@@ -46,7 +46,7 @@ pub(super) async fn run(
             "Nothing was changed. If it is lost, create a new one with --yes. The old code then stops working",
         ));
     } else {
-        let new = node.replace_recovery_code(workspace).await?;
+        let new = session.carry_out(&ReplaceRecoveryCode { workspace }).await?;
         out.line(format!("“{name}” has a new recovery code; the old one stops working"))?;
         new.text
     };
@@ -56,5 +56,5 @@ pub(super) async fn run(
         recovery_code::print(&code, out)?;
     }
     out.json(json!({ "workspace": workspace, "recovery": args.file.is_none().then_some(code) }))?;
-    Ok(node.erase_recovery_code(workspace).await?)
+    session.carry_out(&EraseRecoveryCode { workspace }).await
 }

@@ -47,7 +47,7 @@ pub(super) async fn run(
     let wanted = args.which.as_deref().or(session.review_name());
     let Some(reason) = args.reason else {
         let review = find::review_for_step(workspace, wanted, Review::is_being_corrected)?;
-        session.commit(workspace, &DiscardCorrection(review.id), args.yes.into()).await?;
+        session.apply(&DiscardCorrection(review.id), args.yes.into()).await?;
         let version = review.corrections.len();
         out.line(format!(
             "Version {version} of {} counts again.",
@@ -56,9 +56,7 @@ pub(super) async fn run(
         return out.json(json!({ "review": review.id, "revision": version }));
     };
     let review = find::review_for_step(workspace, wanted, |_| false)?;
-    session
-        .commit(workspace, &CorrectReview { review: review.id, reason }, args.yes.into())
-        .await?;
+    session.apply(&CorrectReview { review: review.id, reason }, args.yes.into()).await?;
     let title = labels::review_title(workspace, &review);
     let version = review.version() + 1;
     out.line(format!("Started version {version} of {title}. It is a draft until it is signed."))?;

@@ -39,7 +39,7 @@ pub(super) async fn run(
             "Name the review to delete: `muster review delete TITLE`",
         ));
     }
-    session.commit(workspace, &RemoveReview { review: review.id }, UserConsent::Missing).await?;
+    session.apply(&RemoveReview { review: review.id }, UserConsent::Missing).await?;
     out.line(format!("Deleted the review {}", labels::review_title(workspace, &review)))?;
     let kept = if review.is_imported() { "Actions stay" } else { "Targets and actions stay" };
     out.note(format!("You can restore it in the window. {kept}."))?;

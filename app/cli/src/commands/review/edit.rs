@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use muster_core::{collect::status::ReviewSummary, text::labels};
 use muster_model::{
     control::op::RenameTarget,
-    intent::Changeset,
+    intent::Intent,
     plan::{RequestDecision, WriteParagraph, WriteSummary},
     review::{Rename, SetDue},
     series::ChangeSettings,
@@ -16,7 +16,7 @@ use muster_system::local_time;
 use crate::{
     arguments::{self, find},
     output::{CliOutput, failure::Failure},
-    session::{CliSession, ReviewContext, confirm_cautions, prepare},
+    session::{CliSession, ReviewContext},
 };
 
 /// Change the title, due date, questions, targets, summary or requested decision
@@ -68,9 +68,7 @@ pub(super) async fn run(
     let context = session.context()?;
     let consent = args.yes.into();
     let settings = parse_settings(&args, &context.framework)?;
-    let edits = prepare_edits(args, settings.clone(), &context)?;
-    confirm_cautions(context.workspace(), edits.cautions(), consent)?;
-    session.commit_confirmed(context.workspace().id, edits).await?;
+    session.apply(&to_intents(args, settings.clone(), &context)?, consent).await?;
     let workspace = &session.synced_workspace()?.workspace;
     let review = workspace.reviews.get(&context.review.id).unwrap_or(&context.review);
     for setting in &settings {
@@ -85,42 +83,32 @@ pub(super) async fn run(
     out.json(ReviewSummary::new(workspace, review, local_time::today()))
 }
 
-/// Prepares all changes as one, so that a refusal of any leaves the review as it was.
-fn prepare_edits(
+/// Returns all changes as one, so that a refusal of any leaves the review as it was.
+fn to_intents(
     args: Args,
     settings: Vec<Setting>,
     context: &ReviewContext,
-) -> Result<Changeset, Failure> {
-    let workspace = context.workspace();
+) -> Result<Vec<Box<dyn Intent>>, Failure> {
     let review = context.review.id;
-    let mut changesets = Vec::new();
+    let mut intents: Vec<Box<dyn Intent>> = Vec::new();
     if !settings.is_empty() {
         let assessment = context.review.assessment;
-        changesets.push(prepare(
-            workspace,
-            &ChangeSettings { assessment, review: Some(review), settings },
-        )?);
+        intents.push(Box::new(ChangeSettings { assessment, review: Some(review), settings }));
     }
-    if let Some(to) = args.title {
-        changesets.push(prepare(workspace, &Rename { of: RenameTarget::Review(review), to })?);
-    }
+    intents.push(Box::new(args.title.map(|to| Rename { of: RenameTarget::Review(review), to })));
     if let Some(day) = args.due {
         let due = (day != "none").then(|| arguments::parse_due_day(&day)).transpose();
         let due = due.map_err(|it| {
             Failure::usage(format!("“{day}” is not a date"), labels::capitalize(&it))
         })?;
-        changesets.push(prepare(workspace, &SetDue { review, due })?);
+        intents.push(Box::new(SetDue { review, due }));
     }
-    if let Some(text) = args.summary {
-        changesets.push(prepare(workspace, &WriteSummary { review, text })?);
-    }
+    intents.push(Box::new(args.summary.map(|text| WriteSummary { review, text })));
     for paragraph in &args.paragraph {
-        changesets.push(prepare(workspace, &parse_paragraph(paragraph, context)?)?);
+        intents.push(Box::new(parse_paragraph(paragraph, context)?));
     }
-    if let Some(text) = args.decision {
-        changesets.push(prepare(workspace, &RequestDecision { review, text })?);
-    }
-    Ok(changesets.into_iter().fold(Changeset::default(), Changeset::then))
+    intents.push(Box::new(args.decision.map(|text| RequestDecision { review, text })));
+    Ok(intents)
 }
 
 fn parse_paragraph(argument: &str, context: &ReviewContext) -> Result<WriteParagraph, Failure> {

@@ -30,7 +30,7 @@ pub(super) async fn run(
     note_older_devices(&context.synced, out)?;
     let review = &context.review;
     session
-        .commit(context.workspace(), &Reveal { review: review.id }, args.yes.into())
+        .apply(&Reveal { review: review.id }, args.yes.into())
         .await
         .map_err(warn_of_finality)?;
     let title = labels::review_title(context.workspace(), &context.review);

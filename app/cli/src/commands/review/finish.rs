@@ -1,19 +1,22 @@
 //! `muster review finish`.
 
+use std::sync::Arc;
+
 use muster_core::{
     brief::describe_headline,
+    result::finish::SignAndFinish,
     text::{i18n::tr, labels},
 };
-use muster_model::{
-    content::action::ReviewInterval, plan::SetInterval, review::FinishReview, snapshot::Review,
-};
+use muster_model::{content::action::ReviewInterval, snapshot::Review};
 use muster_report::profile::{self, ProfileText};
+use muster_sync::node::state::NodeState;
+use muster_system::local_time;
 use serde_json::json;
 
 use crate::{
     arguments::UserConsent,
     output::{CliOutput, failure::Failure, notes::note_older_devices},
-    session::{CliSession, confirm_cautions, prepare},
+    session::CliSession,
     shared::plan,
 };
 
@@ -45,31 +48,24 @@ pub(super) async fn run(
     let context =
         session.selected_review_preferring(Review::can_be_amended)?.read_early(UserConsent::Given);
     let workspace = context.workspace();
-    let assessment = context.review.assessment;
     crate::shared::answer::replies::note_unclear_lines(&context, out)?;
     note_older_devices(&context.synced, out)?;
-    let finish = FinishReview { review: context.review.id, note: args.note.unwrap_or_default() };
-    let current = || session.selected_review_preferring(|it| it.id == finish.review);
-    let mut edits = prepare(workspace, &finish)?;
-    confirm_cautions(workspace, edits.cautions(), args.yes.into())?;
-    let author = ProfileText::Author.read(session.data_dir()).unwrap_or_default();
-    if let Some(naming) = profile::name_author(workspace, &context.review, &author) {
-        session.commit(workspace, &naming, args.yes.into()).await?;
-        out.line(tr!("brief-prepared-by-name", name = author))?;
-        // The fingerprint covers the author line.
-        edits = prepare(current()?.read_early(UserConsent::Given).workspace(), &finish)?;
+    let author = ProfileText::Author.read(session.data_dir());
+    let finish = SignAndFinish {
+        note: args.note.unwrap_or_default(),
+        author: author.filter(|it| profile::name_author(workspace, &context.review, it).is_some()),
+        interval: args.next.map(ReviewInterval::from),
+        ..SignAndFinish::new(workspace, &context.review, local_time::today())
+    };
+    let mut seen = NodeState::clone(&session.node_state());
+    seen.workspaces.insert(workspace.id, Arc::clone(&context.synced));
+    session.run_seeing(&seen, &finish, UserConsent::from(args.yes).into()).await?;
+    out.lines(finish.author.as_ref().map(|it| tr!("brief-prepared-by-name", name = it)))?;
+    for finding in finish.recovered.iter().filter(|it| it.is_ticked) {
+        out.line(format!("“{}” is rated well enough now, and so is fixed.", finding.title))?;
     }
-    if let Some(next) = args.next {
-        let interval = match next {
-            Interval::Quarter => ReviewInterval::Quarter,
-            Interval::HalfYear => ReviewInterval::HalfYear,
-            Interval::Year => ReviewInterval::Year,
-        };
-        edits = prepare(workspace, &SetInterval { assessment, interval })?.then(edits);
-    }
-    session.commit_confirmed(workspace.id, edits).await?;
 
-    let finished = current()?;
+    let finished = session.selected_review_preferring(|it| it.id == finish.review)?;
     let workspace = finished.workspace();
     let review = &finished.review;
     out.line(describe_headline(workspace, review))?;
@@ -90,4 +86,14 @@ enum Interval {
     Quarter,
     HalfYear,
     Year,
+}
+
+impl From<Interval> for ReviewInterval {
+    fn from(interval: Interval) -> Self {
+        match interval {
+            Interval::Quarter => Self::Quarter,
+            Interval::HalfYear => Self::HalfYear,
+            Interval::Year => Self::Year,
+        }
+    }
 }

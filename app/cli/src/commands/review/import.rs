@@ -13,7 +13,7 @@ use muster_model::rights::Permission;
 use crate::{
     arguments::{self, find},
     output::{CliOutput, failure::Failure},
-    session::{self, CliSession},
+    session::CliSession,
     shared::answer::{
         import::{read_sheet_file, refuse_sheet},
         reply_rows::RowOptions,
@@ -82,7 +82,7 @@ pub(super) async fn run(
     table::show(&import, &[TableUse::EarlierReview], out)?;
     let title = args.title.as_deref().unwrap_or_default();
     if args.dry_run {
-        session::prepare(workspace, &import.to_review(workspace, title, args.date))?;
+        session.prepare(&import.to_review(workspace, title, args.date))?;
         return table::end_dry_run(&import, out);
     }
     let accepted = table::confirm(&mut import, &args.rows, args.yes.into(), out)?;

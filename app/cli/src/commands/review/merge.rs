@@ -7,7 +7,7 @@ use serde_json::json;
 use crate::{
     arguments::UserConsent,
     output::{CliOutput, failure::Failure},
-    session::{self, CliSession},
+    session::CliSession,
 };
 
 /// Merge a review that two facilitators started separately
@@ -27,15 +27,16 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
             "Two reviews are merged if both are collecting, with the same title, questions and secrecy",
         ));
     }
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let each = duplicates.iter().map(|it| session.prepare(it)).collect::<Result<Vec<_>, _>>()?;
+    session.apply(&duplicates, UserConsent::Missing).await?;
     let mut awaited = Vec::new();
-    for merge in &duplicates {
-        let synced = session.synced_workspace()?;
-        let workspace = &synced.workspace;
+    for (merge, prepared) in duplicates.iter().zip(each) {
         let title = workspace.reviews.get(&merge.kept).map_or("", |it| &it.title);
-        if session::prepare(workspace, merge)?.is_empty() {
+        if prepared.is_empty() {
             out.line(format!("“{title}” has all the answers that you can copy"))?;
         } else {
-            session.commit(workspace, merge, UserConsent::Missing).await?;
             out.line(format!("Merged into “{title}”"))?;
         }
         if workspace.may(Permission::OpenReview).is_ok() {

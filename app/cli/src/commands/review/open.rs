@@ -6,12 +6,15 @@ use muster_base::{
 };
 use muster_core::{
     collect::status::ReviewSummary,
-    setup::defaults::{self, QuestionSet},
+    setup::{
+        defaults::{self, QuestionSet},
+        start_review::StartReview,
+    },
     text::labels,
 };
 use muster_model::{
     control::op::Secrecy,
-    review::{RemoveReview, ReviewedAssessment},
+    review::ReviewedAssessment,
     rights::{Permission, refusal::Refusal},
     series::CreateAssessment,
     snapshot::Workspace,
@@ -81,24 +84,18 @@ pub(super) async fn run(
     for wanted in args.assign.iter().filter(|it| !it.eq_ignore_ascii_case("none")) {
         open.assignments.extend(parse_assignments(workspace, framework, wanted)?);
     }
-    let edition_remark = defaults::describe_next_edition(workspace, &assessment);
-    let saved = session.commit(workspace, &open, args.yes.into()).await?.envelopes;
+    let secrecy = open.secrecy;
+    let outcome =
+        session.run(&StartReview::new(workspace, open, None), UserConsent::from(args.yes)).await?;
 
     let workspace = &session.synced_workspace()?.workspace;
-    let opened =
-        defaults::opened_review(workspace, &saved).and_then(|it| workspace.reviews.get(&it));
+    let opened = outcome.facts.opened.and_then(|it| workspace.reviews.get(&it));
     let opened = opened.ok_or(Refusal::NoReview)?;
     let people = labels::count(opened.lanes.len(), "person", "people");
     out.line(format!("Opened {} for {people}.", labels::review_title(workspace, opened)))?;
-    out.lines(edition_remark)?;
+    out.lines(&outcome.details)?;
     if !workspace.is_alone() {
-        out.line(labels::secrecy_means(open.secrecy))?;
-    }
-    // A user who names a new site wants it beside the first.
-    let is_new_site = args.site.is_some() && matches!(assessment, ReviewedAssessment::New(..));
-    if !is_new_site && let Some(review) = defaults::abandoned_review(workspace, opened) {
-        session.commit(workspace, &RemoveReview { review }, UserConsent::Given).await?;
-        out.line("It replaces the first review, which had no answers.")?;
+        out.line(labels::secrecy_means(secrecy))?;
     }
     notes::note_unassigned(workspace, framework, opened, out)?;
     out.json(ReviewSummary::new(workspace, opened, local_time::today()))

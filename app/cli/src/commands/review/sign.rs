@@ -41,10 +41,10 @@ pub(super) async fn run(
     if !args.ask.is_empty() {
         let members = args.ask.iter().map(|name| find::member(workspace, name).map(|it| it.id));
         let ask = AskToSign { review, add: members.collect::<Result<_, _>>()?, remove: Vec::new() };
-        session.commit(workspace, &ask, args.yes.into()).await?;
+        session.apply(&ask, args.yes.into()).await?;
     } else if !args.list {
         let note = args.note.unwrap_or_else(|| SignOff::suggested(workspace, &context.review).note);
-        session.commit(workspace, &SignOff { review, note }, args.yes.into()).await?;
+        session.apply(&SignOff { review, note }, args.yes.into()).await?;
     }
     print_signatures(session, out)
 }

@@ -34,7 +34,7 @@ use super::{
 use crate::{
     arguments::{UserConsent, files},
     output::{CliOutput, failure::Failure},
-    session::{self, CliSession, ReviewContext},
+    session::{CliSession, ReviewContext, use_case::confirm_cautions},
     shared::answer::SheetImportMode,
 };
 
@@ -131,7 +131,7 @@ async fn import_sheet(
     };
     let answers = comparison.changes.iter().map(|it| (it.question.clone(), Some(it.after.clone())));
     let import = ImportSheet { changes: context.record(answers.collect()), origin };
-    let changeset = session::prepare(workspace, &import)?;
+    let import = session.prepare(&import)?;
     for note in sheet.notes.iter().chain(&comparison.notes) {
         out.note(format!("Note: {note}"))?;
     }
@@ -139,9 +139,9 @@ async fn import_sheet(
     match mode {
         // A dry run asks nothing, so its cautions are printed as notes.
         SheetImportMode::Preview => {
-            session::confirm_cautions(workspace, changeset.cautions(), UserConsent::Given)?;
+            confirm_cautions(workspace, import.cautions(), UserConsent::Given)?;
         }
-        SheetImportMode::Apply => drop(session.commit(workspace, &import, options.consent).await?),
+        SheetImportMode::Apply => drop(session.run(&import, options.consent).await?),
     }
     let summary = comparison.summarize(mode, &context.saved_notice());
     let questions: Vec<&NodeId> = comparison.changes.iter().map(|it| &it.question).collect();

@@ -7,11 +7,13 @@ use muster_core::{
     collect::contact::ContactState,
     import::merge::{OlderValues, first_day},
     text::{i18n::tr, labels},
+    use_case::commands::RecordRequests,
 };
 use muster_intake::response::{
     self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,
     preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
     read_files,
+    record::RecordReplies,
     sender::SenderDoubt,
 };
 use muster_model::{rights::Permission, snapshot::Workspace};
@@ -110,7 +112,9 @@ async fn record(
     }
     let changed = preview.count_changes();
     if mode == SheetImportMode::Apply {
-        session.commit(workspace, &preview.intent(), consent).await?;
+        session
+            .run(&RecordReplies { answers: preview.clone(), attaches_originals: false }, consent)
+            .await?;
         record_notices(session, workspace, &preview, out).await?;
     }
     let undecided = preview.responses.iter().find_map(|it| ask_about(workspace, it));
@@ -322,9 +326,14 @@ async fn record_notices(
     for response in preview.responses.iter().map(|it| &it.response) {
         let changes = response.state_changes();
         if !changes.is_empty() {
+            let settings = RequestSettings::default();
             session
-                .node()
-                .record_requests(workspace.id, response.review, changes, RequestSettings::default())
+                .carry_out(&RecordRequests {
+                    workspace: workspace.id,
+                    review: response.review,
+                    asked: changes,
+                    settings,
+                })
                 .await?;
         }
         for notice in &response.context.notices {

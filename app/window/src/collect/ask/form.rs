@@ -117,7 +117,7 @@ impl AskDialog {
             ask.members.retain(|(member, _)| {
                 self.rows.iter().any(|it| it.shares_mail && it.member == Some(*member))
             });
-            fields.saving = cx.run_quietly(WriteForm::new(ask, fields.tool, path));
+            fields.saving = cx.start_quietly(WriteForm::new(ask, fields.tool, path));
         }
         if let Some(outcome) = fields.saving.take_value() {
             cx.show_done(outcome.headline);

@@ -7,6 +7,7 @@ use egui::{Context, OpenUrl};
 use muster_core::{
     collect::contact::ContactStatus,
     text::i18n::{self, tr},
+    use_case::commands::NoteBundleSaved,
 };
 use muster_intake::{
     ask::{Ask, AskPurpose, AskTarget, RequestFile, answers::EmailAnswers},
@@ -23,7 +24,6 @@ use super::{
     data::{self, AskRow, MailPart, RequestMedium},
 };
 use crate::{
-    bridge::requests::NoteBundleSaved,
     collect::{PageState, action::record_contacts},
     command::Effect,
     files,
@@ -93,7 +93,7 @@ impl AskDialog {
                 |it: &AskRow| Some(AskedOwner { address: it.address.clone(), ..it.owner.clone()? });
             let Ask { workspace, review, target, overwrite, language, .. } = case;
             let owners = self.rows.iter().filter_map(to_owner).collect();
-            cx.run_quietly(AskStatus {
+            cx.start_quietly(AskStatus {
                 workspace,
                 review: review.id,
                 owners,
@@ -105,9 +105,9 @@ impl AskDialog {
             let recipient =
                 Contact { name: row.name.clone(), address: row.address.trim().to_owned() };
             let Ask { workspace, review, target, language, .. } = case;
-            cx.run_quietly(EmailAnswers { work, workspace, review, recipient, target, language })
+            cx.start_quietly(EmailAnswers { work, workspace, review, recipient, target, language })
         } else {
-            cx.run_quietly(case)
+            cx.start_quietly(case)
         };
     }
 
@@ -230,7 +230,7 @@ impl AskDialog {
         if matches!(self.medium, RequestMedium::Work(_))
             && let Some((workspace, written)) = cx.state.workspace.zip(self.written.value())
         {
-            cx.send(NoteBundleSaved { workspace, submissions: written.facts.submissions.clone() });
+            cx.run(NoteBundleSaved { workspace, submissions: written.facts.submissions.clone() });
         }
         if self.medium == RequestMedium::Status
             && let Some(workspace) = cx.workspace()
@@ -243,7 +243,7 @@ impl AskDialog {
             let intents: Vec<_> = sent
                 .filter_map(|(request, _)| request::mark_as_sent(workspace, request, today))
                 .collect();
-            cx.commit(&intents);
+            cx.apply(&intents);
         }
     }
 }

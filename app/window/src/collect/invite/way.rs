@@ -7,6 +7,7 @@ use muster_core::{
         network_mode::{self, suggested_sync},
     },
     text::i18n::tr,
+    use_case::commands::{SetDirectSync, TurnFolderOff},
 };
 use muster_sync::{
     format::{address::NetworkMode, direct_sync::DirectSync},
@@ -16,7 +17,6 @@ use muster_sync::{
 };
 
 use crate::{
-    bridge::requests::{SetDirectSync, TurnFolderOff},
     collect::{PageState, SyncActivity},
     page::{
         PageContext,
@@ -62,7 +62,7 @@ pub(super) fn ask_if_needed(
     synced: &SyncedWorkspace,
     activity: SyncActivity,
 ) -> bool {
-    if cx.page_state.invite.wanted.is_empty() {
+    if cx.page_state.invite.wanted.is_none() {
         return true;
     }
     if cx.page_state.invite.way.saving.poll().is_running() {
@@ -117,9 +117,9 @@ fn draw_question(
             if syncs {
                 cx.effects.extend(cx.page_state.invite.way.background.confirm());
             }
-            cx.page_state.invite.way.saving = cx.call(SetDirectSync { workspace, direct });
+            cx.page_state.invite.way.saving = cx.start(SetDirectSync { workspace, direct });
         }
-        (DialogResult::Dismissed | DialogResult::With(_), _) => cx.page_state.invite.wanted.clear(),
+        (DialogResult::Dismissed | DialogResult::With(_), _) => cx.page_state.invite.wanted = None,
     }
 }
 
@@ -166,7 +166,7 @@ fn draw_folder_switch(
         text::muted(ui, name.as_deref().unwrap_or(tr!("state-folder-switch-means")));
     });
     if is_pressed && head.is_on {
-        cx.send(TurnFolderOff { workspace: synced.workspace.id });
+        cx.run(TurnFolderOff { workspace: synced.workspace.id });
     } else if is_pressed {
         cx.route(Route::ChooseSharedFolder);
     }

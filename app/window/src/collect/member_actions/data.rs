@@ -256,7 +256,7 @@ impl MemberDialogTexts {
         Self { details, ..Self::plain(title, &means, button) }
     }
 
-    /// Adds the cautions of the action's changeset. Expected consequences open the dialog, and the
+    /// Adds the cautions of the action's edits. Expected consequences open the dialog, and the
     /// others share its warning.
     pub fn add_cautions(&mut self, workspace: &Workspace, cautions: &[Caution]) {
         let mut opening = Vec::new();

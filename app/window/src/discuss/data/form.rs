@@ -5,18 +5,16 @@ use std::collections::BTreeMap;
 use muster_base::ids::{MemberId, OptionId};
 use muster_core::{
     discuss::discussion::decision_with_dissent,
-    text::{i18n::tr, refusal},
+    text::i18n::tr,
+    use_case::{CaseContext, CaseError, Prepared},
 };
-use muster_model::{
-    intent::{Changeset, Intent as _, IntentContext},
-    review::Agree,
-    rights::refusal::Refusal,
-    snapshot::Review,
-};
+use muster_model::{review::Agree, rights::refusal::Refusal, snapshot::Review};
 use muster_scoring::answer::{AnswerValue, check::AnswerError, judgement::Decision};
+use muster_sync::node::command::CommandError;
 use serde::{Deserialize, Serialize};
 
 use super::AgreeCard;
+use crate::task::case_advice;
 
 /// The answer that the group agrees on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -88,19 +86,22 @@ impl AgreementForm {
         Agree { review: review.id, question, value, decision, reason, dissent }
     }
 
-    /// Returns the changeset that records the form, or a sentence about what is still missing.
+    /// Returns the use case that records the form, or a sentence about what is still missing.
     pub fn prepare(
         &self,
-        context: &IntentContext<'_>,
+        context: CaseContext<'_>,
         review: &Review,
         card: &AgreeCard,
-    ) -> Result<Changeset, String> {
-        self.intent(review, card).prepare(context).map_err(|it| {
+    ) -> Result<Prepared, String> {
+        Prepared::of_intent(&self.intent(review, card), context).map_err(|err| {
             // The usual sentence names the question by its id.
-            if matches!(it, Refusal::Answer(AnswerError::NoReason(_))) {
+            if matches!(
+                err,
+                CaseError::Node(CommandError::Refused(Refusal::Answer(AnswerError::NoReason(_))))
+            ) {
                 return tr!("agree-lacks-na-reason").to_owned();
             }
-            refusal::headline(&it)
+            case_advice(err).headline
         })
     }
 

@@ -110,6 +110,6 @@ pub(super) fn save_chosen_file(cx: &mut PageContext<'_, PageState>) {
     if let Some((case, mut chosen)) = chosen
         && let Some(file) = chosen.take_value()
     {
-        cx.page_state.share.plan_file.running = cx.run_quietly(SavePlan { file, ..case });
+        cx.page_state.share.plan_file.running = cx.start_quietly(SavePlan { file, ..case });
     }
 }

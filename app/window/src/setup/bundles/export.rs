@@ -7,19 +7,15 @@ use muster_base::ids::{MemberId, WorkspaceId};
 use muster_core::{
     import::file_kind::FileKind,
     text::{advice::Advice, i18n::tr, labels},
+    use_case::commands::NoteBundleSaved,
 };
 use muster_sync::node::command::ExportedFile;
 use muster_system::output_files;
 
 use super::BundleStage;
 use crate::{
-    bridge::requests::{ExportBundle, NoteBundleSaved},
-    command::Effect,
-    files,
-    page::PageContext,
-    setup::PageState,
-    task::Task,
-    widgets::dialog,
+    bridge::requests::ExportBundle, command::Effect, files, page::PageContext, setup::PageState,
+    task::Task, widgets::dialog,
 };
 
 /// The workspace and the readers of a bundle that the node packs.
@@ -106,7 +102,7 @@ fn finish_saving(cx: &mut PageContext<'_, PageState>, packed: PackedFile, path: 
     let PackedPurpose { workspace, sentence, .. } = packed.purpose;
     let submissions = packed.file.submissions;
     if !submissions.is_empty() {
-        cx.send(NoteBundleSaved { workspace, submissions });
+        cx.run(NoteBundleSaved { workspace, submissions });
     }
     let file = path.display().to_string();
     if packed.file.left_out > 0 {

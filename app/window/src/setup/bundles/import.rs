@@ -11,6 +11,7 @@ use muster_core::{
     navigation::{self, screen::Screen},
     next_step::{self, Situation},
     text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels},
+    use_case::commands::ImportBundle,
 };
 use muster_sync::{
     format::bundle::{LockKind, Passphrase},
@@ -24,7 +25,6 @@ use super::{
     export,
 };
 use crate::{
-    bridge::requests::ImportBundle,
     command::Effect,
     page::PageContext,
     setup::PageState,
@@ -102,7 +102,7 @@ fn begin_import(cx: &mut PageContext<'_, PageState>, incoming: IncomingBundle) -
     let bytes = incoming.bundle.bytes.clone();
     BundleStage::Importing(
         incoming,
-        cx.call(ImportBundle { bytes, passphrase, mode: BundleImportMode::Apply }),
+        cx.start(ImportBundle { bytes: bytes.into(), passphrase, mode: BundleImportMode::Apply }),
     )
 }
 

@@ -1,12 +1,11 @@
 //! The network on Sync and backup: the state of the relay, and the addresses of devices.
 
 use egui::Ui;
-use muster_core::{setup::network_mode, text::i18n::tr};
+use muster_core::{setup::network_mode, text::i18n::tr, use_case::commands::Dial};
 use muster_sync::{format::address::NetworkMode, node::state::SyncState};
 
 use super::data::parse_address;
 use crate::{
-    bridge::requests::Dial,
     command::Effect,
     page::PageContext,
     setup::PageState,
@@ -69,6 +68,6 @@ fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let pressed = button.ui(ui).clicked() || (is_entered && why_not.is_none());
     if pressed && let (Some(Ok(address)), Some(workspace)) = (address, cx.state.workspace) {
         cx.page_state.exchange.address.clear();
-        cx.send(Dial { workspace, address });
+        cx.run(Dial { workspace, address });
     }
 }

@@ -8,6 +8,9 @@ use muster_core::{
         relay_move::{self, LeftBehind},
     },
     text::i18n::tr,
+    use_case::commands::{
+        DeclineTeamFolder, EndRelayMove, SetDirectSync, SetRelayConsent, TurnFolderOff,
+    },
 };
 use muster_model::rights::Permission;
 use muster_sync::{
@@ -21,9 +24,6 @@ use muster_sync::{
 
 use super::{Step, draw_state};
 use crate::{
-    bridge::requests::{
-        DeclineTeamFolder, EndRelayMove, SetDirectSync, SetRelayConsent, TurnFolderOff,
-    },
     command::Effect,
     page::{
         PageContext,
@@ -124,7 +124,7 @@ fn draw_consent_link(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &
         None => return,
     };
     if Button::link(label).why_not(cx.read_only()).ui(ui).clicked() {
-        cx.send(SetRelayConsent { workspace: synced.workspace.id, operator, consent });
+        cx.run(SetRelayConsent { workspace: synced.workspace.id, operator, consent });
     }
 }
 
@@ -203,14 +203,14 @@ pub(super) fn draw_dialog(
     let workspace = synced.workspace.id;
     match (result, open) {
         (DialogResult::Open | DialogResult::Dismissed | DialogResult::With(false), _) => {}
-        (_, SwitchDialog::FolderOff) => cx.send(TurnFolderOff { workspace }),
-        (_, SwitchDialog::OldRelayOff) => cx.send(EndRelayMove { workspace }),
+        (_, SwitchDialog::FolderOff) => cx.run(TurnFolderOff { workspace }),
+        (_, SwitchDialog::OldRelayOff) => cx.run(EndRelayMove { workspace }),
         (_, SwitchDialog::DirectOff) => {
-            cx.send(SetDirectSync { workspace, direct: DirectSync::Off });
+            cx.run(SetDirectSync { workspace, direct: DirectSync::Off });
         }
         (_, SwitchDialog::Options(options)) => {
             if let Ok(direct) = options.parse() {
-                cx.send(SetDirectSync { workspace, direct });
+                cx.run(SetDirectSync { workspace, direct });
             }
         }
     }
@@ -235,11 +235,11 @@ pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: S
     match (question, answer) {
         (_, None) => {}
         (SyncQuestion::Relay(operator), Some(consent)) => {
-            cx.send(SetRelayConsent { workspace, operator, consent });
+            cx.run(SetRelayConsent { workspace, operator, consent });
         }
         (SyncQuestion::Folder(_), Some(Consent::Given)) => folders::choose_shared(ui.ctx(), cx),
         (SyncQuestion::Folder(_), Some(Consent::Declined)) => {
-            cx.send(DeclineTeamFolder { workspace });
+            cx.run(DeclineTeamFolder { workspace });
         }
     }
 }

@@ -3,12 +3,17 @@
 use std::path::PathBuf;
 
 use muster_base::ids::WorkspaceId;
-use muster_core::{setup::safety::WorkspaceSafety, text::i18n::tr};
+use muster_core::{
+    setup::{
+        protect_key::{KeyChoice, ProtectKey},
+        safety::WorkspaceSafety,
+    },
+    text::i18n::tr,
+};
 use muster_sync::{format::bundle::Passphrase, node::state::SafetyStep, store::KeyProtection};
 use muster_system::data_location::DataFolderKind;
 
 use super::Subject;
-use crate::bridge::safety::{KeyChoice, ProtectKey};
 
 /// The user's choices.
 #[derive(Default)]

@@ -2,11 +2,13 @@
 //! address.
 
 use egui::Ui;
-use muster_core::text::{advice, i18n::tr};
+use muster_core::{
+    text::{advice, i18n::tr},
+    use_case::commands::SetProxy,
+};
 use muster_sync::transport::net::ProxyUrl;
 
 use crate::{
-    bridge::requests::SetProxy,
     page::PageContext,
     setup::PageState,
     theme,
@@ -25,7 +27,7 @@ pub(super) fn draw_links(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     }
     if cx.node_state.proxy.is_some() && Button::link(tr!("settings-proxy-remove")).ui(ui).clicked()
     {
-        cx.send(SetProxy { proxy: None });
+        cx.run(SetProxy { proxy: None });
     }
 }
 
@@ -50,7 +52,7 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     match result {
         DialogResult::Open => return,
         DialogResult::Dismissed | DialogResult::With(None) => {}
-        DialogResult::With(proxy @ Some(_)) => cx.send(SetProxy { proxy }),
+        DialogResult::With(proxy @ Some(_)) => cx.run(SetProxy { proxy }),
     }
     cx.page_state.settings.proxy = None;
 }

@@ -5,15 +5,19 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use egui::Ui;
 use muster_base::ids::{FrameworkHash, NodeId, ReviewId};
-use muster_core::{navigation::screen::Screen, next_step, setup::defaults, text::i18n::tr};
+use muster_core::{
+    navigation::screen::Screen,
+    next_step,
+    setup::defaults,
+    text::i18n::tr,
+    use_case::{Prepared, Saved},
+};
 use muster_model::{
-    intent::Changeset,
     people::EraseNotes,
     review::{CorrectReview, DiscardCorrection, RemoveReview, RestoreReview},
     series::ChangeSettings,
     snapshot::{Review, Workspace},
 };
-use muster_sync::node::command::Committed;
 use muster_system::local_time;
 
 use super::{CorrectionDialog, ShellContext};
@@ -37,21 +41,19 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
             CorrectionDialog::NewVersion(CorrectReview { review, reason: String::new() })
         }
         Remedy::ChangeFramework => CorrectionDialog::Framework(review, None),
-        Remedy::DiscardCorrection => return cx.commit(&DiscardCorrection(review)),
+        Remedy::DiscardCorrection => return cx.apply(&DiscardCorrection(review)),
         Remedy::Remove => {
-            return cx.commit_undoable(&RemoveReview { review }, tr!("correct-removed"));
+            return cx.apply_undoable(&RemoveReview { review }, tr!("correct-removed"), "");
         }
-        Remedy::EraseNotes => return cx.commit(&EraseNotes(review)),
+        Remedy::EraseNotes => return cx.apply(&EraseNotes(review)),
         Remedy::Restore => match cx.prepare(&RestoreReview { review }) {
-            Ok(changeset) => CorrectionDialog::Showing(cx.commit_task(changeset), Some(review)),
+            Ok(prepared) => CorrectionDialog::Showing(cx.start(prepared), Some(review)),
             Err(reason) => return cx.show_warning(&reason, tr!("correct-restore-remedy")),
         },
         Remedy::AllQuestions => match cx.workspace().and_then(|it| it.reviews.get(&review)) {
             Some(shown) if shown.can_be_amended() => {
                 match cx.prepare(&ChangeSettings::all_questions(shown)) {
-                    Ok(changeset) => {
-                        CorrectionDialog::Showing(cx.commit_task(changeset), Some(review))
-                    }
+                    Ok(prepared) => CorrectionDialog::Showing(cx.start(prepared), Some(review)),
                     Err(reason) => return cx.show_warning(tr!("shell-no-change"), &reason),
                 }
             }
@@ -73,8 +75,8 @@ fn ask_others(cx: &mut ShellContext<'_>) {
     let today = local_time::local_day(cx.now);
     let Some(extension) = defaults::extension(shown.workspace, shown.review, today) else { return };
     match cx.prepare(&extension) {
-        Ok(changeset) => {
-            cx.page_state.correct = CorrectionDialog::Showing(cx.commit_task(changeset), None);
+        Ok(prepared) => {
+            cx.page_state.correct = CorrectionDialog::Showing(cx.start(prepared), None);
         }
         Err(reason) => cx.show_warning(tr!("shell-no-change"), &reason),
     }
@@ -83,17 +85,16 @@ fn ask_others(cx: &mut ShellContext<'_>) {
 /// Goes to the next step in `review`, or in the one that `task` opens, once that is written.
 pub(super) fn show_when_written(
     cx: &mut ShellContext<'_>,
-    mut task: Task<Committed>,
+    mut task: Task<Saved>,
     review: Option<ReviewId>,
 ) -> CorrectionDialog {
     match task.take() {
         None => return CorrectionDialog::Showing(task, review),
         Some(Err(failure)) => cx.show_failure(failure),
-        Some(Ok(committed)) => {
+        Some(Ok(saved)) => {
             if let Some(workspace) = cx.workspace()
                 && let Some(situation) = cx.state.situation(cx.node_state, cx.now)
-                && let Some(id) =
-                    review.or_else(|| defaults::opened_review(workspace, &committed.envelopes))
+                && let Some(id) = review.or(saved.opened)
                 && let Some(review) = workspace.reviews.get(&id)
             {
                 let question = first_unanswered(workspace, review);
@@ -122,21 +123,20 @@ fn first_unanswered(workspace: &Workspace, review: &Review) -> Option<NodeId> {
     rated.map(|it| &it.id).find(|it| review.answer_of(me, it).is_none()).cloned()
 }
 
-/// Draws the cautions of `changeset` and the buttons. Returns the changeset once it is confirmed,
+/// Draws the cautions of `prepared` and the buttons. Returns the use case once it is confirmed,
 /// or an empty one after “Cancel”.
-fn confirm_changeset(
+fn confirm(
     ui: &mut Ui,
     cx: &ShellContext<'_>,
     label: &str,
-    changeset: Result<Changeset, String>,
-) -> Option<Changeset> {
-    if let (Some(workspace), Ok(changeset)) = (cx.workspace(), &changeset) {
-        cautions::draw_lines(ui, workspace, changeset.cautions());
+    prepared: Result<Prepared, String>,
+) -> Option<Prepared> {
+    if let (Some(workspace), Ok(prepared)) = (cx.workspace(), &prepared) {
+        cautions::draw_lines(ui, workspace, prepared.cautions());
     }
-    let button = Button::primary(label)
-        .ignores_enter()
-        .why_not(changeset.as_ref().err().map(String::as_str));
-    if dialog::confirm(ui, button)? { changeset.ok() } else { Some(Changeset::default()) }
+    let button =
+        Button::primary(label).ignores_enter().why_not(prepared.as_ref().err().map(String::as_str));
+    if dialog::confirm(ui, button)? { prepared.ok() } else { Some(Prepared::default()) }
 }
 
 pub(super) fn draw_version_dialog(
@@ -151,16 +151,16 @@ pub(super) fn draw_version_dialog(
     let result = dialog::show(ui, &title, 520.0, |ui| {
         dialog::head(ui, &title, &tr!("correct-start-means", n = review.version() + 1));
         field::field(ui, tr!("correct-reason"), "", &mut intent.reason);
-        let changeset = cx.prepare(&intent);
-        match &changeset {
+        let prepared = cx.prepare(&intent);
+        match &prepared {
             Err(problem) if !intent.reason.is_empty() => text::small(ui, problem),
             Ok(_) | Err(_) => text::small(ui, tr!("correct-reason-means")),
         };
-        confirm_changeset(ui, cx, tr!("correct-start-now"), changeset)
+        confirm(ui, cx, tr!("correct-start-now"), prepared)
     });
     match result {
         DialogResult::Open => return CorrectionDialog::NewVersion(intent),
-        DialogResult::With(changeset) => cx.commit_confirmed(changeset),
+        DialogResult::With(prepared) => cx.run(prepared),
         DialogResult::Dismissed => {}
     }
     CorrectionDialog::Closed
@@ -190,18 +190,18 @@ pub(super) fn draw_framework_dialog(
                 }
             }
         });
-        let changeset = match available.iter().find(|it| chosen == Some(it.hash())) {
+        let prepared = match available.iter().find(|it| chosen == Some(it.hash())) {
             Some(to) => {
                 cx.prepare(&defaults::change_framework(shown.workspace, review, Arc::clone(to)))
             }
             None => Err(tr!("correct-framework-first").to_owned()),
         };
-        confirm_changeset(ui, cx, tr!("correct-framework-now"), changeset)
+        confirm(ui, cx, tr!("correct-framework-now"), prepared)
     });
     match result {
         DialogResult::Open => CorrectionDialog::Framework(review, chosen),
-        DialogResult::With(changeset) if !changeset.is_empty() => {
-            CorrectionDialog::Showing(cx.commit_task(changeset), None)
+        DialogResult::With(prepared) if !prepared.is_empty() => {
+            CorrectionDialog::Showing(cx.start(prepared), None)
         }
         DialogResult::With(_) | DialogResult::Dismissed => CorrectionDialog::Closed,
     }

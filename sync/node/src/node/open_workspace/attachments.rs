@@ -4,6 +4,7 @@ use muster_base::{ids::FileId, time::Date};
 use muster_model::{
     content::{
         action::{FollowUpKey, FollowUpValue},
+        attachment::AttachFile,
         edit::Edit,
     },
     intent::{Changeset, Intent as _, IntentContext},
@@ -17,7 +18,7 @@ use crate::{
     format::{keys::ContentKey, randomness},
     node::{
         clock,
-        command::{Attached, AttachedFile, CommandError, OpenedFile},
+        command::{CommandError, OpenedFile},
     },
     transport::{
         attachments::FileTask,
@@ -75,54 +76,50 @@ impl OpenWorkspace {
         }
     }
 
-    /// Encrypts and stores a file, then adds it to the answer.
-    pub(in crate::node) fn attach_file(
+    /// Encrypts and stores `file`, and adds it to the answer in `edits`. If they have none, they get
+    /// the stored one.
+    fn add_attachment(
         &mut self,
-        attached: AttachedFile,
-    ) -> Result<Attached, CommandError> {
-        self.check_writable()?;
-        self.replica.refresh()?;
-        self.update_snapshot();
-        let me = self.workspace.me.ok_or(CommandError::NoWorkspace)?;
-        let AttachedFile { review, guest, question, name, bytes, kind, date } = attached;
-        let respondent = guest.unwrap_or(me);
-        let mut evidence =
-            self.workspace.answer_to_prove(review, guest, &question)?.evidence.clone();
-        evidence.retain(|it| it.is_of_kind(&kind) && it.date() == date);
-        if let Some(file) = self.find_attached(&evidence, &bytes) {
-            return Ok(Attached { file, envelopes: Vec::new() });
+        file: AttachFile,
+        edits: &mut Vec<Edit>,
+        stored: &mut Vec<FileId>,
+    ) -> Result<(), CommandError> {
+        let AttachFile { review, guest, date, .. } = file;
+        let respondent = guest.or(self.workspace.me).ok_or(CommandError::NoWorkspace)?;
+        let written = edits.iter_mut().rev().find_map(|it| it.answer_for(&file));
+        let mut evidence = match &written {
+            Some(answer) => answer.evidence.clone(),
+            None => self.workspace.answer_to_prove(review, guest, &file.question)?.evidence.clone(),
+        };
+        evidence.retain(|it| it.is_of_kind(&file.kind) && it.date() == date);
+        if self.find_attached(&evidence, &file.bytes).is_some() {
+            return Ok(());
         }
         let key = randomness::random_bytes()?;
-        let is_draft = guest.is_none()
-            && self
-                .workspace
-                .reviews
-                .get(&review)
-                .is_some_and(|it| self.workspace.keeps_drafts(it));
-        let file = if is_draft {
-            self.files.attach_to_draft(respondent, &bytes, &ContentKey::from_bytes(key))?
+        let shown = self.workspace.reviews.get(&review);
+        let id = if guest.is_none() && shown.is_some_and(|it| self.workspace.keeps_drafts(it)) {
+            self.files.attach_to_draft(respondent, &file.bytes, &ContentKey::from_bytes(key))?
         } else {
-            self.files.attach_file(respondent, &bytes, &ContentKey::from_bytes(key))?
+            self.files.attach_file(respondent, &file.bytes, &ContentKey::from_bytes(key))?
         };
-        let size = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
-        let piece = Evidence::of_file(FileRef { id: file, key, size, name }, &kind, date);
+        stored.push(id);
+        let size = u64::try_from(file.bytes.len()).unwrap_or(u64::MAX);
+        let piece = Evidence::of_file(FileRef { id, key, size, name: file.name }, &file.kind, date);
+        if let Some(answer) = written {
+            answer.evidence.push(piece);
+            return Ok(());
+        }
         let now = clock::now();
         // `now` is in UTC, and the user's local date may be one day ahead.
         let today = Date::of_days(now.date().days_since_epoch().saturating_add(1));
         let context = IntentContext { workspace: &self.workspace, now, today };
-        let changeset = AddEvidence { review, guest, question, piece }.prepare(&context);
-        let edits = changeset.map(Changeset::into_edits).map_err(CommandError::from);
-        match edits.and_then(|edits| self.write(|it| it.save_edits(edits, now))) {
-            Ok(envelopes) => Ok(Attached { file, envelopes }),
-            Err(err) => {
-                self.files.discard_unreferenced(file)?;
-                Err(err)
-            }
-        }
+        let addition = AddEvidence { review, guest, question: file.question, piece };
+        edits.extend(addition.prepare(&context)?.into_edits());
+        Ok(())
     }
 
     /// Checks the plan that `changeset` expects, and stores its files. Returns its edits, in which
-    /// the checks refer to these files. `stored` gets their ids, also if a later one fails.
+    /// checks and answers refer to these files. `stored` gets their ids, also if a later one fails.
     pub(in crate::node) fn prepare_edits(
         &mut self,
         mut changeset: Changeset,
@@ -133,7 +130,11 @@ impl OpenWorkspace {
         self.update_snapshot();
         changeset.check_plan(&self.workspace)?;
         let files = changeset.take_files();
+        let attachments = changeset.take_attachments();
         let mut edits = changeset.into_edits();
+        for file in attachments {
+            self.add_attachment(file, &mut edits, stored)?;
+        }
         for edit in &mut edits {
             let Edit::FollowUp { entries, .. } = edit else { continue };
             for entry in entries {
@@ -160,7 +161,7 @@ impl OpenWorkspace {
         Ok(edits)
     }
 
-    /// Deletes files whose check could not be saved.
+    /// Deletes files whose edits could not be saved.
     pub(in crate::node) fn discard_files(&mut self, files: &[FileId]) -> Result<(), CommandError> {
         Ok(files.iter().try_for_each(|it| self.files.discard_unreferenced(*it))?)
     }

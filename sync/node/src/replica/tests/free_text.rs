@@ -86,7 +86,10 @@ impl Team {
             .unwrap();
         let fingerprint = only_review(&self.ana.snapshot()).fingerprint.clone();
         self.ana
-            .commit_edit(Edit::Finish { review, fingerprint, note: String::new() }, NOW)
+            .commit_edit(
+                Edit::Finish { review, fingerprint, note: String::new(), author: None },
+                NOW,
+            )
             .unwrap();
         // The dossier moves on after the signature, so each device keeps a copy of the signed
         // review.

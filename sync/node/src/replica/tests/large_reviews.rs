@@ -92,7 +92,11 @@ fn a_stuck_review_is_finished_in_one_step_with_the_result_that_was_shown() {
     ana.commit_edits(vec![Edit::Remove(removed), Edit::Reveal(review)], NOW).unwrap();
     let before = ana.snapshot().reviews[&review].clone();
     let fingerprint = before.fingerprint.clone();
-    ana.commit_edit(Edit::Finish { review, fingerprint, note: "ä".repeat(2_000) }, NOW).unwrap();
+    ana.commit_edit(
+        Edit::Finish { review, fingerprint, note: "ä".repeat(2_000), author: None },
+        NOW,
+    )
+    .unwrap();
 
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     for replica in [&mut ana, &mut ben] {

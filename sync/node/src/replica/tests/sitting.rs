@@ -404,7 +404,6 @@ fn a_ticket_carries_a_pack_that_is_not_shipped() {
     };
     it.commit(Edit::OpenFirstReview {
         create: create.into(),
-        baselines: [].into(),
         title: "First".to_owned(),
         secrecy: Secrecy::Blind,
         due: None,

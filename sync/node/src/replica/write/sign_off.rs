@@ -9,6 +9,10 @@ use muster_model::{
     rights::refusal::{LimitedText, Refusal},
     snapshot::signing::{SignatureClaim, outcome_digest},
 };
+use muster_scoring::answer::{
+    judgement::{JudgementKey, JudgementValue},
+    setting::Setting,
+};
 
 use super::{WriteResult, refuse_edit};
 use crate::{
@@ -17,17 +21,32 @@ use crate::{
 };
 
 impl Replica {
+    pub(super) fn check_fingerprint(
+        &mut self,
+        review: ReviewId,
+        seen: &str,
+    ) -> Result<(), WriteError> {
+        let snapshot = self.snapshot();
+        let fingerprint = &snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?.fingerprint;
+        if fingerprint != seen {
+            return refuse_edit(Refusal::ResultMoved { fingerprint: fingerprint.clone() });
+        }
+        Ok(())
+    }
+
     /// Writes [`Edit::Finish`](muster_model::content::edit::Edit::Finish).
     pub(super) fn finish_review(
         &mut self,
         review: ReviewId,
-        fingerprint: &str,
         note: &str,
+        author: Option<String>,
         now: Timestamp,
     ) -> WriteResult {
         let seen = self.snapshot().reviews.get(&review).cloned().ok_or(Refusal::NoReview)?;
-        if seen.fingerprint != fingerprint {
-            return refuse_edit(Refusal::ResultMoved { fingerprint: seen.fingerprint.clone() });
+        if let Some(author) = author {
+            let value = Some(JudgementValue::Text(author));
+            let line = Setting::Judgement { key: JudgementKey::PreparedBy, value };
+            self.write_settings(seen.assessment, Some(review), &[line], now)?;
         }
         let mut written = self.reveal_if_open(review, now)?;
         let revealed = self.snapshot().reviews.get(&review).cloned().ok_or(Refusal::NoReview)?;

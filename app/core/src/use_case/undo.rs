@@ -1,10 +1,13 @@
 //! Undo and redo. Undoing writes a new change that restores the user's previous value. Changes of
 //! others stay.
 
+mod words;
+
 use std::{collections::VecDeque, sync::Arc};
 
-use muster_base::ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId, WorkspaceId};
-use muster_core::text::i18n::tr;
+use muster_base::ids::{
+    ActionId, AssessmentId, EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId,
+};
 use muster_model::{
     content::{
         action::{ActionEntry, ActionField, ActionPlan},
@@ -14,6 +17,7 @@ use muster_model::{
     },
     control::op::RenameTarget,
     document::DossierView,
+    intent::Changeset,
     snapshot::Workspace,
 };
 use muster_scoring::answer::{
@@ -22,6 +26,9 @@ use muster_scoring::answer::{
     setting::{ReviewSettings, Setting},
 };
 use muster_sync::format::ticket::Ticket;
+
+use super::{CaseContext, CaseError, EditCase, Outcome, Preview};
+use crate::text::i18n::tr;
 
 /// Edits that undo or repeat a change, with a description of the change.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,7 +44,7 @@ pub struct UndoStep {
 impl UndoStep {
     /// Returns the step that takes back the guests and assignments in `edits`. Names that were
     /// given with them stay.
-    pub fn for_people(workspace: WorkspaceId, edits: &[Edit]) -> Self {
+    pub(crate) fn for_people(workspace: WorkspaceId, edits: &[Edit]) -> Self {
         Self {
             workspace,
             edits: edits.iter().rev().filter_map(reverse_edit).collect(),
@@ -46,8 +53,26 @@ impl UndoStep {
     }
 
     /// Also withdraws the invitations of `tickets`.
-    pub fn add_invitations(&mut self, tickets: &[Ticket]) {
+    pub(crate) fn with_invitations(mut self, tickets: &[Ticket]) -> Self {
         self.edits.extend(tickets.iter().map(|it| Edit::RevokeInvite(it.invite_id())));
+        self
+    }
+}
+
+/// The replica checks the edits, as it does those of any intent.
+impl EditCase for UndoStep {
+    type Facts = ();
+
+    fn named_workspace(&self) -> Option<WorkspaceId> {
+        Some(self.workspace)
+    }
+
+    fn prepare(&self, _context: CaseContext<'_>) -> Result<Preview, CaseError> {
+        Ok(Changeset::unchecked(self.edits.clone()).into())
+    }
+
+    fn conclude(&self, _workspace: &Workspace, _saved: &[EnvelopeId]) -> Outcome<()> {
+        Outcome::silent(())
     }
 }
 
@@ -263,7 +288,6 @@ impl UndoHistory {
                 (Edit::FreeText(FreeTextEdit::Unclear(before)), subject)
             }
             Edit::SetRole { member, .. } => {
-                #[expect(clippy::disallowed_fields, reason = "undo restores the earlier role")]
                 let role = workspace.members.get(member)?.role;
                 (Edit::SetRole { member: *member, role }, UndoSubject::Role)
             }
@@ -288,6 +312,7 @@ impl UndoHistory {
             | Edit::Migrate { .. }
             | Edit::OpenReview { .. }
             | Edit::OpenFirstReview { .. }
+            | Edit::OpenWithQuestions { .. }
             | Edit::OpenPastReview { .. }
             | Edit::Submit(_)
             | Edit::Reveal(_)
@@ -416,14 +441,12 @@ impl UndoHistory {
         push_step(&mut self.undo_steps, step);
     }
 
-    /// Records the step that repeats an undone change.
-    pub fn record_undo(&mut self, step: UndoStep) {
-        push_step(&mut self.redo_steps, step);
-    }
-
-    /// Records the step that undoes a repeated change.
-    pub fn record_redo(&mut self, step: UndoStep) {
-        push_step(&mut self.undo_steps, step);
+    /// Records the step that reverts an undo or a redo.
+    pub fn record_reversal(&mut self, taken: UndoDirection, step: UndoStep) {
+        match taken {
+            UndoDirection::Undo => push_step(&mut self.redo_steps, step),
+            UndoDirection::Redo => push_step(&mut self.undo_steps, step),
+        }
     }
 
     /// Removes and returns the step that Undo or Redo takes in `workspace`.

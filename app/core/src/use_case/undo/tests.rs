@@ -175,7 +175,7 @@ fn after_a_new_change_nothing_can_be_redone() {
     let workspace = workspace(None);
     let mut undo = UndoHistory::default();
     let step = undo.inverse(&workspace, &[answer_edit(Some("four"))]).unwrap();
-    undo.record_undo(step.clone());
+    undo.record_reversal(UndoDirection::Undo, step.clone());
     assert!(undo.next(UndoDirection::Redo, workspace.id).is_some());
     undo.record_edit(step);
     assert_eq!(undo.next(UndoDirection::Redo, workspace.id), None);
