@@ -135,7 +135,7 @@ def a_review_is_corrected():
     turn_to("2027-02-02")
     dora("review correct --reason", "A test was entered with the wrong level.")
     check(dora, "T8", 4, "Every account has a second factor.", day="2027-01-14")
-    dora("finding delete T8")
+    dora("finding delete T8 --reason", "The test was entered with the wrong level.")
     page = finish(dora, "Third")
     says(page, "Version 2", "entered with the wrong level")
     says(page, "Assessed by Dora: 1 question tested, answers from 3 people; 1 check from before this review")

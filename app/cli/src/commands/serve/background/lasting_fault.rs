@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use muster_base::time::Timestamp;
 use muster_core::{
     collect::background::Health, collect::delivery::has_waited_too_long,
     next_step::notification::describe_lasting_fault, text::i18n::with_locale,
@@ -56,31 +55,39 @@ impl<'a> LastingFault<'a> {
     /// Notes the present `health`, and notifies the user when that is due.
     pub(super) async fn note(&mut self, health: Health) {
         let now = clock::now();
-        let fault = match (health, self.fault) {
-            (Health::Working, _) => None,
-            (Health::Unknown, known) => known,
-            (Health::Faulty, None) => Some(SyncFault { since: now, is_notified: false }),
-            (Health::Faulty, Some(known)) => {
-                let is_notified = known.is_notified || self.notify_if_due(known.since, now).await;
-                Some(SyncFault { is_notified, ..known })
+        match (health, self.fault) {
+            (Health::Working, _) => self.set_fault(None),
+            (Health::Faulty, None) => {
+                self.set_fault(Some(SyncFault { since: now, is_notified: false }))
             }
-        };
+            // Last week's fault may be over, and today's may only be a keychain that starts late.
+            (Health::Faulty, Some(known))
+                if !known.is_notified
+                    && has_waited_too_long(known.since, now)
+                    && self.started.elapsed() >= GRACE =>
+            {
+                self.notify(known).await;
+            }
+            (Health::Faulty | Health::Unknown, _) => {}
+        }
+    }
+
+    async fn notify(&mut self, fault: SyncFault) {
+        // This comes first, because the end of a turn cancels the wait for the desktop's reply.
+        self.set_fault(Some(SyncFault { is_notified: true, ..fault }));
+        let text = with_locale(self.window.locale(self.data_dir), describe_lasting_fault);
+        if let Err(err) = show(text, self.background, self.data_dir, None).await {
+            tracing::debug!(%err, "no notification can be shown");
+            self.set_fault(Some(fault));
+        }
+    }
+
+    fn set_fault(&mut self, fault: Option<SyncFault>) {
         if fault != self.fault {
             self.fault = fault;
             if let Err(err) = self.background.set_fault(fault) {
                 tracing::warn!(%err, "the next login won't know since when sync has failed");
             }
         }
-    }
-
-    /// Returns whether the notification was shown.
-    async fn notify_if_due(&self, since: Timestamp, now: Timestamp) -> bool {
-        // Last week's fault may be over, and today's may only be a keychain that starts late.
-        if !has_waited_too_long(since, now) || self.started.elapsed() < GRACE {
-            return false;
-        }
-        let text = with_locale(self.window.locale(self.data_dir), describe_lasting_fault);
-        let shown = show(text, self.background, self.data_dir, None).await;
-        shown.inspect_err(|err| tracing::debug!(%err, "no notification can be shown")).is_ok()
     }
 }
