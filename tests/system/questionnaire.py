@@ -60,4 +60,10 @@ sit(
     ("Question 4 of", MENU, "q\r"),
     ("3 of 46", ""),
 )
-print("the questionnaire saves, goes back, skips and resumes")
+sit(
+    ("Question 4 of", MENU, "2\r"), (NOTE, "\x1b[200~Open posts:\r3\rsince May\x1b[201~\r"),
+    ("Question 5 of", MENU, "q\r"),
+    ("4 of 46", ""),
+)
+assert answer("L4") == [({"option": "level2"}, "Open posts:\n3\nsince May")]
+print("the questionnaire saves, goes back, skips, resumes, and takes a paste as one note")

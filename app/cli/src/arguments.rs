@@ -22,14 +22,6 @@ pub(super) fn parse_due_day(text: &str) -> Result<Date, String> {
     day.ok_or_else(|| "enter a date like 2027-01-15, March, Q2 or “in 2 weeks”".to_owned())
 }
 
-/// Parses a duration like 30s, 5m, 12h or 7d into milliseconds; a bare number counts seconds.
-pub(super) fn duration_ms(text: &str) -> Option<u64> {
-    let units = [('s', 1_000), ('m', 60_000), ('h', 3_600_000), ('d', 86_400_000)];
-    let split = |(letter, unit_ms): &(char, u64)| Some((text.strip_suffix(*letter)?, *unit_ms));
-    let (number, unit_ms) = units.iter().find_map(split).unwrap_or((text, 1_000));
-    number.trim().parse::<u64>().ok()?.checked_mul(unit_ms)
-}
-
 /// Consent of the user to a step that a command takes only if it is confirmed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum UserConsent {

@@ -277,9 +277,9 @@ fn decode_body(part: &ParsedMail<'_>) -> Result<String, mailparse::MailParseErro
     part.get_body()
 }
 
-/// Decodes text of an unknown encoding: as UTF-8 if it is valid, or else as Windows-1252.
+/// Decodes a part of an email that names no encoding. A damaged one is still shown.
 fn decode_unlabelled(bytes: &[u8]) -> Cow<'_, str> {
-    str::from_utf8(bytes).map_or_else(|_| encoding_rs::WINDOWS_1252.decode(bytes).0, Cow::Borrowed)
+    muster_base::text::decode(bytes).map_or_else(|| String::from_utf8_lossy(bytes), |it| it.text)
 }
 
 /// Returns the parts between the lines `--boundary`, but at most one more than [`MAX_PARTS`].

@@ -11,6 +11,7 @@ use std::{
     io::{Cursor, Write as _},
 };
 
+use muster_core::text::escape_xml;
 use muster_formats::slide_template::ContentTypes;
 use zip::{DateTime, ZipWriter, result::ZipResult, write::SimpleFileOptions};
 
@@ -176,24 +177,6 @@ pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
         rest = after;
     }
     out.push_str(rest);
-    out
-}
-
-/// Escapes `text` for XML, and removes characters that XML can't contain.
-pub(crate) fn escape_xml(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\t' => out.push(' '),
-            '\u{FFFE}' | '\u{FFFF}' => {}
-            it if it.is_control() => {}
-            other => out.push(other),
-        }
-    }
     out
 }
 

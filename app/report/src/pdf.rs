@@ -37,7 +37,7 @@ fn typeset_document<T>(
     let mut missing = characters_of(document);
     let shipped = muster_pdf_call::find_glyphs(missing.clone(), FontSource::Shipped)?;
     let is_visible =
-        |it: char| !it.is_whitespace() && !it.is_control() && !template_json::is_invisible(it);
+        |it: char| !it.is_whitespace() && !it.is_control() && !muster_base::names::is_invisible(it);
     missing.retain(|it| !shipped.contains(it) && is_visible(*it));
     let typeset = |installed: BTreeSet<char>| call(typeset_job(document, &shipped, installed));
     if !missing.is_empty() {

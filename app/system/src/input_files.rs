@@ -4,7 +4,6 @@
 //! inside a folder, or reads more than its limit.
 
 use std::{
-    borrow::Cow,
     fs::{self, File},
     io::{self, ErrorKind, Read as _},
     path::{Path, PathBuf},
@@ -54,13 +53,6 @@ pub fn read_rest(file: File, bytes: &mut Vec<u8>, limit: u64) -> io::Result<()> 
     file.take(limit.saturating_add(1)).read_to_end(bytes)?;
     let is_within = u64::try_from(bytes.len()).is_ok_and(|it| it <= limit);
     if is_within { Ok(()) } else { Err(ErrorKind::FileTooLarge.into()) }
-}
-
-/// Decodes UTF-8, or the encoding that a byte order mark names: Windows PowerShell writes UTF-16.
-/// The mark is removed. Returns the text, and whether any bytes had to be replaced.
-pub fn decode_text(bytes: &[u8]) -> (Cow<'_, str>, bool) {
-    let (text, _, is_malformed) = encoding_rs::UTF_8.decode(bytes);
-    (text, is_malformed)
 }
 
 /// Entries of a folder and its subfolders, sorted by path. Hidden ones are left out.

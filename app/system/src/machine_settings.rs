@@ -9,6 +9,7 @@ use std::{
     sync::LazyLock,
 };
 
+use muster_base::text;
 use muster_sync::{
     format::{direct_sync::RelayOperator, relay::RelayUrl},
     transport::net::AllowedRelays,
@@ -90,7 +91,8 @@ impl MachineSettings {
 
     fn read_file(path: &Path) -> Self {
         let parsed = match input_files::read_file(path, MAX_LENGTH) {
-            Ok(bytes) => Self::parse(&input_files::decode_text(&bytes).0),
+            Ok(bytes) => text::decode(&bytes)
+                .map_or_else(|| Err("it is not text".to_owned()), |it| Self::parse(&it.text)),
             // A link that leads nowhere was meant to restrict something.
             Err(err) if err.kind() == io::ErrorKind::NotFound && !path.is_symlink() => {
                 return Self::default();

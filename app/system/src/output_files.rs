@@ -9,8 +9,7 @@ use std::{
     path::Path,
 };
 
-use muster_sync::store::disk;
-use tempfile::NamedTempFile;
+use muster_sync::store::disk::{self, Flush};
 
 /// Maximum number of characters before and after the last dot of a [`portable_name`].
 const MAX_NAME: usize = 60;
@@ -50,25 +49,13 @@ pub fn save_file(path: &Path, bytes: &[u8], overwrite: Overwrite) -> io::Result<
 
 /// Writes or replaces the file at `path`.
 pub fn write_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    let (_, new) = write_beside(path, bytes)?.keep()?;
-    if let Err(err) = disk::rename(&new, path) {
-        fs::remove_file(&new)?;
-        return Err(err);
-    }
+    disk::replace_file(path, bytes, Flush::Yes)?;
     read_back(path, bytes)
 }
 
 /// Checks that `bytes` can be written into the folder of `path`, and leaves nothing there.
 pub fn check_can_write(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    write_beside(path, bytes).map(drop)
-}
-
-fn write_beside(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
-    let folder = path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let mut file = tempfile::Builder::new().prefix(".muster-").tempfile_in(folder)?;
-    file.write_all(bytes)?;
-    file.as_file().sync_all().or_else(disk::ignore_unsupported)?;
-    Ok(file)
+    disk::write_beside(path, bytes, Flush::Yes).map(drop)
 }
 
 fn read_back(path: &Path, bytes: &[u8]) -> io::Result<()> {

@@ -2,13 +2,14 @@
 //! open gets them.
 
 use std::{
-    fs,
-    io::{self, Write as _},
+    fs, io,
     path::{Path, PathBuf},
     sync::mpsc::{self, Receiver},
     thread,
     time::Duration,
 };
+
+use muster_sync::store::disk::{self, Flush};
 
 /// Name of the file in the data directory that holds a path for the open window.
 const HANDOVER_FILE: &str = "window.file";
@@ -44,9 +45,9 @@ fn hand_over_within(waits: u32, data_dir: &Path, path: &Path) -> bool {
 
 fn write_path(data_dir: &Path, path: &Path) -> io::Result<()> {
     let text = path.to_str().ok_or(io::ErrorKind::InvalidFilename)?;
-    let mut temporary = tempfile::Builder::new().prefix(".muster-").tempfile_in(data_dir)?;
-    temporary.write_all(text.as_bytes())?;
-    temporary.persist_noclobber(data_dir.join(HANDOVER_FILE)).map(drop).map_err(|err| err.error)
+    let handover = data_dir.join(HANDOVER_FILE);
+    // Another program's path may still wait there.
+    Ok(disk::write_beside(&handover, text.as_bytes(), Flush::No)?.persist_noclobber(&handover)?)
 }
 
 /// Returns the files to open in the window on `data_dir`: `first`, then those that other processes

@@ -1,5 +1,5 @@
-//! Small values and helpers that every other package of Muster uses: ids, time, names, exact
-//! numbers and money.
+//! Small values and helpers that every other package of Muster uses: ids, time, text, names,
+//! exact numbers and money.
 //!
 //! **Invariant:** no input or output, no clock and no randomness.
 
@@ -12,6 +12,7 @@ pub mod map_diff;
 pub mod money;
 pub mod names;
 pub mod tasks;
+pub mod text;
 pub mod time;
 pub mod version;
 pub mod work;

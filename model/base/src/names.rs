@@ -106,7 +106,7 @@ fn to_latin(name: &str) -> String {
 
 /// Returns whether a character has no shape of its own: Unicode's default ignorable code points and
 /// annotation marks.
-fn is_invisible(character: char) -> bool {
+pub fn is_invisible(character: char) -> bool {
     matches!(
         character,
         '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}'..='\u{1160}' | '\u{17b4}'..='\u{17b5}'

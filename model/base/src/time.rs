@@ -1,6 +1,6 @@
 //! Timestamps and calendar days. They are claimed by authors, so events are never ordered by them.
 
-use std::{fmt, str::FromStr};
+use std::{fmt, str::FromStr, time::Duration};
 
 use jiff::{SignedDuration, civil};
 use schemars::JsonSchema;
@@ -25,19 +25,18 @@ use serde::{Deserialize, Serialize};
 pub struct Timestamp(pub u64);
 
 /// Milliseconds of a day.
-const DAY_MS: u64 = 86_400_000;
+pub const DAY_MS: u64 = 86_400_000;
 
 impl Timestamp {
     /// Returns it as in `2026-11-21T07:18:05Z`.
     pub fn to_iso(self) -> String {
-        let seconds = self.0 % DAY_MS / 1000;
-        format!(
-            "{}T{:02}:{:02}:{:02}Z",
-            self.date(),
-            seconds / 3600,
-            seconds / 60 % 60,
-            seconds % 60
-        )
+        self.format_utc("%Y-%m-%dT%H:%M:%SZ")
+    }
+
+    /// Formats it in UTC with a `strftime` pattern.
+    pub fn format_utc(self, pattern: &str) -> String {
+        let time = civil::Time::midnight().wrapping_add(Duration::from_millis(self.0 % DAY_MS));
+        self.date().0.to_datetime(time).strftime(pattern).to_string()
     }
 
     /// Returns the day this moment falls on, in UTC.
@@ -55,9 +54,17 @@ impl Timestamp {
 impl fmt::Display for Timestamp {
     /// Writes `2026-11-21 07:18 UTC`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let minutes = self.0 % DAY_MS / 60_000;
-        write!(f, "{} {:02}:{:02} UTC", self.date(), minutes / 60, minutes % 60)
+        f.write_str(&self.format_utc("%Y-%m-%d %H:%M UTC"))
     }
+}
+
+/// Parses a duration such as `30s`, `5m` or `1h 30m`. A bare number counts seconds.
+pub fn parse_duration(text: &str) -> Option<Duration> {
+    if let Ok(seconds) = text.parse() {
+        return Some(Duration::from_secs(seconds));
+    }
+    let span: jiff::Span = text.parse().ok()?;
+    span.to_duration(jiff::SpanRelativeTo::days_are_24_hours()).ok()?.try_into().ok()
 }
 
 const EPOCH: civil::Date = civil::date(1970, 1, 1);

@@ -6,6 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use muster_base::text;
 use muster_core::use_case::CaseError;
 use muster_model::content::check::CheckFile;
 use muster_scoring::answer::evidence::MAX_FILE;
@@ -181,10 +182,19 @@ pub(crate) fn read_passphrase_file(path: &Path) -> Result<Passphrase, Failure> {
 }
 
 fn parse_passphrase(bytes: &[u8]) -> Result<Passphrase, Failure> {
-    match input_files::decode_text(bytes) {
-        (text, false) => Ok(Passphrase::new(&text)),
-        (_, true) => Err(Failure::failed("The passphrase is not text", "Use UTF-8")),
-    }
+    // Another guess would be another passphrase.
+    let decoded = text::decode(bytes).filter(|it| it.guessed_encoding.is_none());
+    let decoded =
+        decoded.ok_or_else(|| Failure::failed("The passphrase is not text", "Use UTF-8"))?;
+    Ok(Passphrase::new(&decoded.text))
+}
+
+/// Decodes `bytes`. The error calls them `name`.
+pub(crate) fn to_text(bytes: &[u8], name: &str) -> Result<String, Failure> {
+    let decoded = text::decode(bytes).ok_or_else(|| {
+        Failure::failed(format!("{name} is not text, or is damaged"), "Save it as text in UTF-8")
+    })?;
+    Ok(decoded.text.into_owned())
 }
 
 fn check_length(bytes: Vec<u8>, limit: u64, name: &str) -> Result<Vec<u8>, Failure> {

@@ -21,10 +21,7 @@ use muster_sync::{
     node::{clock, state::SyncSwitches},
     transport::net::ProxyUrl,
 };
-use muster_system::{
-    background::{BackgroundState, BackgroundSync},
-    input_files::decode_text,
-};
+use muster_system::background::{BackgroundState, BackgroundSync};
 use serde_json::{Map, Value};
 
 use crate::{
@@ -256,7 +253,7 @@ fn parse_sync(args: &Args, value: &str, out: &mut CliOutput) -> Result<DirectSyn
     let mut token = None;
     if args.token.is_some() {
         let typed = files::read_secret("Relay token:", MAX_TOKEN)?;
-        token = Some(decode_text(&typed).0.trim().parse().map_err(to_failure)?);
+        token = Some(files::to_text(&typed, "The token")?.trim().parse().map_err(to_failure)?);
         if url.is_unencrypted() {
             out.note(network_mode::unencrypted_relay())?;
         }
@@ -325,9 +322,10 @@ async fn set_consent(session: &CliSession, value: &str) -> Result<(), Failure> {
 fn parse_proxy(argument: &str) -> Result<Option<ProxyUrl>, Failure> {
     let text = match argument {
         "system" => return Ok(None),
-        "-" => {
-            decode_text(&files::read_secret("Proxy address (hidden):", MAX_TOKEN)?).0.into_owned()
-        }
+        "-" => files::to_text(
+            &files::read_secret("Proxy address (hidden):", MAX_TOKEN)?,
+            "The address",
+        )?,
         url => url.to_owned(),
     };
     let url: ProxyUrl = text.parse().map_err(|err| Failure::Usage(advice::on_relay(err)))?;

@@ -212,11 +212,10 @@ fn find_source(named: &str) -> Result<RestoreSource, Failure> {
 /// Reads the recovery code from its file, or asks for it.
 fn read_code(file: Option<&Path>, out: &mut CliOutput) -> Result<RecoverySecret, Failure> {
     let text = match file {
-        Some(path) => {
-            muster_system::input_files::decode_text(&files::read_file(path, MAX_CODE_FILE)?)
-                .0
-                .into_owned()
-        }
+        Some(path) => files::to_text(
+            &files::read_file(path, MAX_CODE_FILE)?,
+            "The file of the recovery code",
+        )?,
         None => ask_for_secret("Recovery code:", out)?,
     };
     RecoverySecret::parse(&text).map_err(|err| {

@@ -2,7 +2,10 @@
 
 use std::{sync::Arc, time::Duration};
 
-use muster_base::ids::DeviceId;
+use muster_base::{
+    ids::DeviceId,
+    time::{DAY_MS, parse_duration},
+};
 use muster_core::{
     setup::folder as folder_text,
     text::{advice, i18n::tr},
@@ -20,7 +23,6 @@ use muster_sync::{
 use serde_json::json;
 
 use crate::{
-    arguments,
     output::{
         CliOutput,
         failure::Failure,
@@ -252,7 +254,8 @@ fn parse_addresses(texts: &[String]) -> Result<Vec<DeviceAddress>, Failure> {
 
 /// Parses a timeout, and returns it in milliseconds: from one second to a day.
 fn parse_timeout(text: &str) -> Result<u64, String> {
-    let ms = arguments::duration_ms(text).filter(|it| (1_000..=86_400_000).contains(it));
+    let ms = parse_duration(text).and_then(|it| u64::try_from(it.as_millis()).ok());
+    let ms = ms.filter(|it| (1_000..=DAY_MS).contains(it));
     ms.ok_or_else(|| "use seconds, minutes or hours, like 30s, 5m or 1h".to_owned())
 }
 

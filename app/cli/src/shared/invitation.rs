@@ -103,6 +103,7 @@ pub(crate) fn read_ticket(given: &str) -> Result<Ticket, Failure> {
 
 /// Finds the ticket in a text, such as a mail: the whole text, or the first word that is a ticket.
 fn find_ticket(bytes: &[u8]) -> Result<Ticket, Failure> {
-    let (text, _) = muster_system::input_files::decode_text(bytes);
+    // Bytes that aren't text have no ticket, and the error says so.
+    let text = muster_base::text::decode(bytes).map_or_default(|it| it.text);
     join::parse_ticket(&text.replace('\r', "")).map_err(Failure::Failed)
 }

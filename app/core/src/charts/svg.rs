@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use super::{ChartInk, ChartMark, ChartPoint, ChartScene, scene::TextAnchor};
-use crate::charts::colors::PAPER;
+use crate::{charts::colors::PAPER, text::escape_xml};
 
 /// Returns `scene` as SVG with its description.
 pub(super) fn scene_svg(scene: &ChartScene) -> String {
@@ -112,24 +112,6 @@ fn point_list(points: &[ChartPoint]) -> String {
 fn color_attributes(name: &str, ink: ChartInk) -> String {
     let opacity = ink.opacity().map_or_else(String::new, |it| format!(" {name}-opacity=\"{it}\""));
     format!("{name}=\"{}\"{opacity}", ink.color(&PAPER))
-}
-
-/// Escapes the special characters of XML, and removes the forbidden ones.
-fn escape_xml(text: &str) -> String {
-    let mut out = String::new();
-    for character in text.chars() {
-        match character {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\t' => out.push(' '),
-            '\u{FFFE}' | '\u{FFFF}' => {}
-            it if it.is_control() => {}
-            other => out.push(other),
-        }
-    }
-    out
 }
 
 #[cfg(test)]

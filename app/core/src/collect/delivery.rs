@@ -3,7 +3,7 @@
 
 use muster_base::{
     ids::{DeviceId, MemberId},
-    time::Timestamp,
+    time::{DAY_MS, Timestamp},
 };
 use muster_model::{
     control::{Member, ReviewState},
@@ -62,7 +62,7 @@ impl OfferedFile {
 }
 
 /// Time after which the user is asked to email answers that haven't been delivered.
-const MAX_WAIT_MS: u64 = 2 * 24 * 3_600_000;
+const MAX_WAIT_MS: u64 = 2 * DAY_MS;
 
 /// Whereabouts of the user's submitted answers.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 
 use muster_base::{
     ids::{InviteId, MemberId},
-    time::Timestamp,
+    time::{DAY_MS, Timestamp},
 };
 use muster_model::{
     control::{Invite, Member, ReviewState},
@@ -491,7 +491,7 @@ impl<'a> Roll<'a> {
         let Self { workspace, review, synced, now, .. } = *self;
         let since =
             Silence { workspace, sync: &synced.sync, now }.member_silent_since(review, member)?;
-        Some(tr!("delivery-silent-row", days = now.0.saturating_sub(since.0) / 86_400_000))
+        Some(tr!("delivery-silent-row", days = now.0.saturating_sub(since.0) / DAY_MS))
     }
 }
 

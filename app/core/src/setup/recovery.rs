@@ -6,7 +6,10 @@
 
 use std::path::PathBuf;
 
-use muster_base::{ids::DeviceId, time::Timestamp};
+use muster_base::{
+    ids::DeviceId,
+    time::{DAY_MS, Timestamp},
+};
 use muster_sync::{
     node::state::{FolderStatus, PeerDevice, SyncedWorkspace, delivery::is_facilitator},
     replica::CodeAccess,
@@ -17,7 +20,7 @@ use super::example;
 use crate::text::{day::format_day_of, i18n::tr};
 
 /// Time without a report after which a device may be dead.
-const MAX_SILENCE_MS: u64 = 30 * 24 * 3_600_000;
+const MAX_SILENCE_MS: u64 = 30 * DAY_MS;
 
 /// The state of a workspace if this device were lost now.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

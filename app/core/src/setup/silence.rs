@@ -3,7 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use muster_base::{ids::MemberId, time::Timestamp};
+use muster_base::{
+    ids::MemberId,
+    time::{DAY_MS, Timestamp},
+};
 use muster_model::{
     control::{Member, ReviewState},
     snapshot::{Review, Workspace},
@@ -25,10 +28,10 @@ use crate::{
 
 /// Time without a receipt after which Muster no longer assumes that changes travel. It is longer
 /// than a weekend.
-const MAX_SILENCE_MS: u64 = 3 * 24 * 3_600_000;
+const MAX_SILENCE_MS: u64 = 3 * DAY_MS;
 
 /// Time without contact after which a new review may have begun.
-const OUTDATED_MS: u64 = 30 * 24 * 3_600_000;
+const OUTDATED_MS: u64 = 30 * DAY_MS;
 
 fn is_long_ago(then: Timestamp, now: Timestamp) -> bool {
     now.0.saturating_sub(then.0) >= MAX_SILENCE_MS

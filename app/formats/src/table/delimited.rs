@@ -2,10 +2,7 @@
 //!
 //! Source of the rules for quoting: RFC 4180, section 2, <https://www.rfc-editor.org/rfc/rfc4180>.
 
-use std::borrow::Cow;
-
-use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Encoding, UTF_8};
+use muster_base::text::{self, DecodedText};
 
 use super::workbook;
 use crate::file::{
@@ -17,67 +14,23 @@ use crate::file::{
 /// rarer in ordinary text.
 const DELIMITERS: [u8; 4] = *b"\t;,|";
 
-/// Decoded text of a file.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct DecodedText<'a> {
-    pub(crate) text: Cow<'a, str>,
-    /// Name of the encoding, if it was guessed.
-    pub(crate) guessed_encoding: Option<&'static str>,
-}
-
-/// Decodes a file. It can be UTF-8, UTF-16 with a byte order mark, or a legacy encoding such as
-/// Windows-1252, which spreadsheets still write.
+/// Decodes a file, or says why it has no text.
 pub(crate) fn decode<'a>(file: &SourceFile<'a>) -> Result<DecodedText<'a>, ImportError> {
     let broken = |line, what: ImportFault, hint: ImportHint| {
         Err(ImportError::Broken(ImportProblem::new(file.path, line, what, hint)))
     };
-    // A byte order mark at the beginning tells the encoding.
-    if let Some((encoding, _)) = Encoding::for_bom(file.bytes)
-        && encoding != UTF_8
-    {
-        let (text, _, malformed) = encoding.decode(file.bytes);
-        if malformed || text.contains('\0') {
-            return broken(None, ImportFault::NotUtf8, ImportHint::SaveFileAsUtf8);
+    let Some(decoded) = text::decode(file.bytes) else {
+        if let Some(err) = workbook::damaged_workbook(file) {
+            return Err(err);
         }
-        return Ok(DecodedText { text, guessed_encoding: None });
-    }
-    let bytes = file.bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(file.bytes);
-    let (text, guessed_encoding) = match std::str::from_utf8(bytes) {
-        Ok(text) => (Cow::Borrowed(text), None),
-        Err(_) if let Some(err) = workbook::damaged_workbook(file) => return Err(err),
-        Err(err) => {
-            let before = bytes.get(..err.valid_up_to()).unwrap_or_default();
-            let Some((text, encoding)) = decode_legacy(bytes) else {
-                let line = u32::try_from(before.split(|it| *it == b'\n').count()).ok();
-                return broken(line, ImportFault::NotUtf8, ImportHint::SaveFileAsUtf8);
-            };
-            (Cow::Owned(text), Some(encoding))
-        }
+        let before = file.bytes.utf8_chunks().next().map_or("", |it| it.valid());
+        let line = u32::try_from(before.split('\n').count()).ok();
+        return broken(line, ImportFault::NotUtf8, ImportHint::SaveFileAsUtf8);
     };
-    if text.trim().is_empty() {
+    if decoded.text.trim().is_empty() {
         return broken(None, ImportFault::Empty, ImportHint::ChooseAnotherFile);
     }
-    Ok(DecodedText { text, guessed_encoding })
-}
-
-/// Decodes text in the legacy encoding that fits it best; `None` if it isn't text.
-fn decode_legacy(bytes: &[u8]) -> Option<(String, &'static str)> {
-    let is_control = |it: &u8| (*it < b' ' && !b"\t\r\n\x0c".contains(it)) || *it == 0x7f;
-    if bytes.iter().any(is_control) {
-        return None;
-    }
-    // Text that is mostly valid UTF-8 is damaged UTF-8, not a legacy encoding.
-    let lossy = String::from_utf8_lossy(bytes);
-    let damaged = lossy.chars().filter(|it| *it == char::REPLACEMENT_CHARACTER).count();
-    if lossy.chars().filter(|it| !it.is_ascii()).count() > damaged {
-        return None;
-    }
-    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(bytes, true);
-    let encoding = detector.guess(None, Utf8Detection::Deny);
-    let (text, malformed) = encoding.decode_without_bom_handling(bytes);
-    let is_text = !malformed && !text.contains(|it: char| ('\u{80}'..='\u{9f}').contains(&it));
-    is_text.then(|| (text.into_owned(), encoding.name()))
+    Ok(decoded)
 }
 
 /// Removes a first line like `sep=;`, which tells Excel the delimiter, and returns that delimiter
@@ -190,31 +143,10 @@ impl<'a> LineCounter<'a> {
 mod tests {
     use super::*;
 
-    fn decoded(bytes: &[u8]) -> Result<(String, Option<&'static str>), String> {
-        let read = decode(&SourceFile { path: "a.csv", bytes });
-        read.map(|it| (it.text.into_owned(), it.guessed_encoding)).map_err(|it| it.to_string())
-    }
-
-    #[test]
-    fn encodings_of_spreadsheets_are_detected() {
-        let text = "id;Frage\nA1;Gibt es eine Übersicht für Geräte?\n";
-        assert_eq!(decoded(text.as_bytes()), Ok((text.to_owned(), None)));
-        let (western, _, _) = encoding_rs::WINDOWS_1252.encode(text);
-        assert_eq!(decoded(&western), Ok((text.to_owned(), Some("windows-1252"))));
-        let polish = "id;pytanie\nA1;Czy istnieje spis urządzeń i źródeł, który jest ważny?\n";
-        let (central, _, _) = encoding_rs::WINDOWS_1250.encode(polish);
-        assert_eq!(decoded(&central), Ok((polish.to_owned(), Some("windows-1250"))));
-        let wide: Vec<u8> = [0xff, 0xfe]
-            .into_iter()
-            .chain(text.encode_utf16().flat_map(u16::to_le_bytes))
-            .collect();
-        assert_eq!(decoded(&wide), Ok((text.to_owned(), None)));
-    }
-
     #[test]
     fn damaged_text_and_other_bytes_are_refused_with_their_line() {
         for bytes in [&b"id\nA\xc3\xbc;B\xff\n"[..], b"id\nA\x00\xff"] {
-            let err = decoded(bytes).unwrap_err();
+            let err = decode(&SourceFile { path: "a.csv", bytes }).unwrap_err().to_string();
             assert!(err.starts_with("a.csv: line 2: "), "{err}");
         }
     }

@@ -143,12 +143,10 @@ impl MessageFile<'_> {
     /// Returns a property of the storage `folder` as text.
     fn text(&mut self, folder: &str, property: &str) -> Option<String> {
         if let Some(bytes) = self.bytes(&format!("{folder}__substg1.0_{property}{UTF_16_TEXT}")) {
-            let (pairs, _odd_byte) = bytes.as_chunks();
-            let units = pairs.iter().copied().map(u16::from_le_bytes);
-            return Some(String::from_utf16_lossy(&units.collect::<Vec<u16>>()));
+            return Some(String::from_utf16le_lossy(&bytes));
         }
         let bytes = self.bytes(&format!("{folder}__substg1.0_{property}{WINDOWS_TEXT}"))?;
-        Some(encoding_rs::WINDOWS_1252.decode(&bytes).0.into_owned())
+        Some(super::decode_unlabelled(bytes.strip_suffix(b"\0").unwrap_or(&bytes)).into_owned())
     }
 
     /// Returns the time of delivery, in milliseconds since 1970.

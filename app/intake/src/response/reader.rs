@@ -312,7 +312,7 @@ impl<'a> ResponseReader<'a> {
         }
         // A calendar or a JSON file is text too, but its lines are nobody's words.
         let is_prose = extension.is_none() || mail::has_extension(source, &["txt", "text", "md"]);
-        match decode_text(source, bytes).filter(|_| is_prose) {
+        match decode_text(bytes).filter(|_| is_prose) {
             Some(text) => {
                 let origin = ResponseOrigin::of_file(source, modified);
                 let response = self.read_text_response(&origin, "", &[text]);
@@ -423,7 +423,7 @@ impl ResponseReader<'_> {
             return true;
         }
         let is_text = mail::has_extension(&file.name, &["txt"]);
-        let Some(text) = is_text.then(|| decode_text(&file.name, &file.bytes)).flatten() else {
+        let Some(text) = is_text.then(|| decode_text(&file.bytes)).flatten() else {
             return false;
         };
         let response = self.read_text_response(origin, &mail.subject, &[text]);
@@ -888,13 +888,8 @@ fn describe_attachment(file: &AttachedFile) -> UnreadLine {
     UnreadLine { text: mail::clean_sender(&file.name), reason }
 }
 
-/// Decodes the file `name` as text: by its byte order mark, as UTF-8, or as Windows writes a `.txt`
-/// file.
-fn decode_text(name: &str, bytes: &[u8]) -> Option<String> {
-    let is_windows = str::from_utf8(bytes).is_err() && mail::has_extension(name, &["txt"]);
-    let encoding = if is_windows { encoding_rs::WINDOWS_1252 } else { encoding_rs::UTF_8 };
-    let (text, _, is_damaged) = encoding.decode(bytes);
-    (!is_damaged && !text.contains('\0')).then(|| text.into_owned())
+fn decode_text(bytes: &[u8]) -> Option<String> {
+    Some(muster_base::text::decode(bytes)?.text.into_owned())
 }
 
 /// Returns the mail in a file of Apple Mail, whose first line is its length. Any other file is

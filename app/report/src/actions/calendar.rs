@@ -191,10 +191,7 @@ fn format_day(date: Date) -> String {
 }
 
 fn format_moment(at: Timestamp) -> String {
-    let seconds = at.0 / 1000 % 86_400;
-    let hours = seconds / 3600;
-    let minutes = seconds / 60 % 60;
-    format!("{}T{hours:02}{minutes:02}{:02}Z", format_day(at.date()), seconds % 60)
+    at.format_utc("%Y%m%dT%H%M%SZ")
 }
 
 /// Text of a calendar file with folded lines.

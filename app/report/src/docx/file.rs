@@ -1,12 +1,12 @@
 //! The parts of a Word file: its text, styles, pictures, headers and footers.
 
-use muster_core::text::i18n;
+use muster_core::text::{escape_xml, i18n};
 
 use super::markup::{Paragraph, Run, Style, WordTable};
 use crate::{
     ReportError,
     logo::LogoKind,
-    office::{FileProperties, OfficePackage, PartRelationship, THEME, escape_xml, fill},
+    office::{FileProperties, OfficePackage, PartRelationship, THEME, fill},
 };
 
 /// Name of the part with the text.

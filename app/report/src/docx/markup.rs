@@ -3,7 +3,9 @@
 //! **Invariant:** properties are written in the order that the schema demands, whatever order they
 //! were set in. Lengths are in twentieths of a point.
 
-use crate::{document::CellAlign, office::escape_xml};
+use muster_core::text::escape_xml;
+
+use crate::document::CellAlign;
 
 /// A paragraph style of `assets/word/styles.xml`. The name of a variant is the id of its style.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::time::Date;
+use muster_base::{names::is_invisible, time::Date};
 use muster_core::text::{i18n::tr, labels};
 use muster_scoring::answer::judgement::Severity;
 use serde_json::{Value, json};
@@ -193,12 +193,6 @@ fn break_long_words(text: &str) -> String {
         }
     }
     out
-}
-
-/// Returns whether a character is invisible: a joiner, a direction mark or a variation selector. A
-/// font doesn't need glyphs for them.
-pub(super) fn is_invisible(character: char) -> bool {
-    matches!(character, '\u{200B}'..='\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FE00}'..='\u{FE0F}' | '\u{FEFF}')
 }
 
 fn severity_json(severity: Severity) -> Value {

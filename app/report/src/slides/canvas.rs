@@ -3,7 +3,7 @@
 //! Lengths are points on a slide of the shipped template. The canvas scales them, and the type, to
 //! any other template.
 
-use muster_core::text::i18n::tr;
+use muster_core::text::{escape_xml, i18n::tr};
 use muster_formats::slide_template::{CONTENTS, Placeholder, SlideFrame, SlideLayout, TITLES};
 use serde::Serialize;
 
@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     document::{shorten, to_float},
-    office::{escape_xml, fill},
+    office::fill,
     text_fit::{FittedText, WIDE_BOLD_FONT, WIDE_FONT, fit_text},
 };
 

@@ -1,8 +1,7 @@
 //! The XML of texts and positions on a slide.
 
+use muster_core::text::escape_xml;
 use muster_formats::slide_template::SlideFrame;
-
-use crate::office::escape_xml;
 
 /// Format of a text. The layout decides all that is left open.
 #[derive(Debug, Clone, Default)]

@@ -1,5 +1,6 @@
 //! The parts of a presentation.
 
+use muster_core::text::escape_xml;
 use muster_formats::slide_template::{SlideLayout, SlideTemplate};
 
 use super::{
@@ -9,7 +10,7 @@ use super::{
 use crate::{
     ReportError,
     logo::Logo,
-    office::{FileProperties, OfficePackage, PartRelationship, THEME, escape_xml, fill},
+    office::{FileProperties, OfficePackage, PartRelationship, THEME, fill},
 };
 
 /// Name of the part that lists masters and slides.

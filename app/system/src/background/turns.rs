@@ -5,14 +5,14 @@
 //! process frees its lock.
 
 use std::{
-    fs::{File, TryLockError},
+    fs::File,
     io,
     path::Path,
     thread,
     time::{Duration, UNIX_EPOCH},
 };
 
-use muster_sync::node::clock;
+use muster_sync::{node::clock, store::FileLock};
 
 const FOREGROUND_FILE: &str = "foreground.lock";
 const SERVE_FILE: &str = "serve.lock";
@@ -24,7 +24,7 @@ const MAX_PAUSES: usize = 250;
 /// A turn, which ends when it is dropped. In a folder that can't be written, it has no effect.
 #[derive(Debug)]
 pub struct Turn {
-    _file: Option<File>,
+    _lock: Option<FileLock>,
 }
 
 impl Turn {
@@ -47,7 +47,7 @@ impl Turn {
     }
 
     fn take(path: &Path) -> Self {
-        let lock = || -> io::Result<File> {
+        let lock = || -> io::Result<FileLock> {
             let mut options = File::options();
             #[cfg(unix)]
             std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
@@ -55,10 +55,9 @@ impl Turn {
             // The other side watches the folder, and a lock alone isn't a change.
             let touched = file.set_modified(UNIX_EPOCH + Duration::from_millis(clock::now().0));
             drop(touched.inspect_err(|err| tracing::debug!(%err, "a turn is noticed late")));
-            file.lock_shared()?;
-            Ok(file)
+            FileLock::shared(file)
         };
-        Self { _file: lock().inspect_err(|err| tracing::debug!(%err, "no turns are taken")).ok() }
+        Self { _lock: lock().inspect_err(|err| tracing::debug!(%err, "no turns are taken")).ok() }
     }
 }
 
@@ -68,5 +67,5 @@ pub fn is_foreground_active(data_dir: &Path) -> bool {
 }
 
 fn is_locked(path: &Path) -> bool {
-    File::open(path).is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)))
+    matches!(File::open(path).and_then(FileLock::try_exclusive), Ok(None))
 }

@@ -5,10 +5,12 @@
 //! replaced.
 
 use std::{
-    fs::{self, File, OpenOptions, TryLockError},
+    fs::{self, File, OpenOptions},
     io::{self, Write as _},
     path::Path,
 };
+
+use muster_sync::store::FileLock;
 
 const CURRENT: &str = "diagnostics.log";
 const OLDER: &str = "diagnostics.old.log";
@@ -21,7 +23,8 @@ pub(super) fn append_line(data_dir: &Path, line: &str) -> io::Result<()> {
     if file.metadata()?.len() >= MAX_SIZE {
         // The lock and the second look keep two processes from both replacing the older file.
         // Logging never waits.
-        if matches!(file.try_lock(), Err(TryLockError::WouldBlock)) {
+        let lock = FileLock::try_exclusive(file);
+        if matches!(lock, Ok(None)) {
             return Err(io::ErrorKind::WouldBlock.into());
         }
         if fs::metadata(&path)?.len() >= MAX_SIZE {

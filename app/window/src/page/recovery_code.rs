@@ -4,7 +4,9 @@ use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
 use muster_core::{
-    import::file_kind::client_file_name, setup::safety, text::i18n::tr,
+    import::file_kind::client_file_name,
+    setup::safety,
+    text::{escape_xml, i18n::tr},
     use_case::commands::EraseRecoveryCode,
 };
 use muster_sync::{format::keys::identity::RecoverySecret, node::state::SyncedWorkspace};
@@ -68,8 +70,8 @@ impl ShownCode<'_> {
         let title = tr!("safety-code-page-title", name = self.workspace_name());
         let about = tr!("safety-code-page-about");
         let code = self.code;
+        let title = escape_xml(&title);
         // Not translated: markup.
-        let title = title.replace('&', "&amp;").replace('<', "&lt;");
         format!(
             "<!doctype html><meta charset=utf-8><title>{title}</title>\
              <body onload=print() style='font-family:sans-serif'><h2>{title}</h2>\

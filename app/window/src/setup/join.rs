@@ -13,7 +13,7 @@ use muster_core::{
     use_case::{CaseContext, Outcome},
 };
 use muster_sync::format::ticket::{Ticket, TicketError, TicketHeading};
-use muster_system::{input_files::decode_text, local_time};
+use muster_system::local_time;
 
 use super::PageState;
 use crate::{
@@ -138,7 +138,9 @@ fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_, PageState>) {
     }
     match cx.page_state.join.opening.take() {
         Some(Ok(file)) => {
-            let (text, _) = decode_text(&file.bytes);
+            // The field then says that it has no invitation.
+            let text = muster_base::text::decode(&file.bytes)
+                .map_or_else(|| file.name.as_str().into(), |it| it.text);
             cx.page_state.join.text =
                 text.chars().filter(|it| *it != '\r').take(Ticket::MAX_TEXT).collect();
         }

@@ -6,11 +6,9 @@ use automerge::{
 };
 use muster_base::{
     encoding::to_postcard,
-    time::{Date, Timestamp},
+    time::{DAY_MS, Date, Timestamp},
 };
 use serde::Serialize;
-
-const MILLIS_PER_DAY: i64 = 86_400_000;
 
 /// A value in an exported document.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -61,7 +59,9 @@ fn write_value(
         // JavaScript would read an unsigned number as a `BigInt`.
         ExportedValue::Number(it) => ScalarValue::Int(i64::try_from(*it).unwrap_or(i64::MAX)),
         ExportedValue::Time(it) => ScalarValue::Timestamp(it.0.try_into().unwrap_or(i64::MAX)),
-        ExportedValue::Day(it) => ScalarValue::Timestamp(it.days_since_epoch() * MILLIS_PER_DAY),
+        ExportedValue::Day(it) => {
+            ScalarValue::Timestamp(it.days_since_epoch() * DAY_MS.cast_signed())
+        }
         ExportedValue::Text(content) => {
             let text = create(ObjType::Text)?;
             return document.splice_text(text, 0, 0, content);

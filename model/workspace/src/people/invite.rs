@@ -3,7 +3,7 @@
 use muster_base::{
     ids::{DeviceId, InviteId, MemberId, NodeId},
     names::is_same_name,
-    time::Timestamp,
+    time::{DAY_MS, Timestamp},
 };
 
 use crate::{
@@ -135,7 +135,7 @@ impl CreateTicket {
         let expires = if self.invitee.is_asked_now(workspace) {
             Invite::WHILE_COLLECTING
         } else {
-            context.now.plus_millis(Self::DEFAULT_DAYS * 86_400_000)
+            context.now.plus_millis(Self::DEFAULT_DAYS * DAY_MS)
         };
         let implied = if self.invitee.takes_dimensions() {
             Changeset::for_newcomer(context, &dimensions)

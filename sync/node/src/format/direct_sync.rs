@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, InviteId},
-    time::Timestamp,
+    time::{DAY_MS, Timestamp},
 };
 use muster_model::control::op::DirectRoute;
 use serde::{Deserialize, Serialize};
@@ -58,7 +58,7 @@ impl RelayMove {
 
     /// Returns the time at which the move ends by itself.
     pub fn end(&self) -> Timestamp {
-        self.at.plus_millis(Self::DAYS * 86_400_000)
+        self.at.plus_millis(Self::DAYS * DAY_MS)
     }
 
     /// Returns the old relays that are still in use at `now`.

@@ -5,7 +5,7 @@ use std::{
     time::{SystemTime, UNIX_EPOCH},
 };
 
-use muster_base::time::Timestamp;
+use muster_base::time::{DAY_MS, Timestamp};
 
 thread_local! {
     static OFFSET: Cell<i64> = const { Cell::new(0) };
@@ -28,7 +28,7 @@ pub fn set_thread_offset(days: i64) {
 pub fn now() -> Timestamp {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let millis = u64::try_from(since.as_millis()).unwrap_or(u64::MAX);
-    Timestamp(millis.saturating_add_signed(thread_offset().saturating_mul(86_400_000)))
+    Timestamp(millis.saturating_add_signed(thread_offset().saturating_mul(DAY_MS.cast_signed())))
 }
 
 /// Returns whether this machine was suspended between two ticks: they are 15 seconds apart instead

@@ -2,11 +2,13 @@
 
 use std::{
     fs::{self, File},
-    io::{self, ErrorKind},
+    io::{self, ErrorKind, Write as _},
     path::Path,
     thread,
     time::Duration,
 };
+
+use tempfile::{Builder, TempPath};
 
 /// Pause between attempts to rename, and their number: two seconds in all.
 const RETRY_PAUSE: Duration = Duration::from_millis(50);
@@ -40,6 +42,45 @@ pub fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
     // cause.
     let cause = || File::options().write(true).open(to).err().filter(is_in_use);
     fs::rename(from, to).map_err(|err| cause().unwrap_or(err))
+}
+
+/// Whether the content of a new file has to survive a power cut.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Flush {
+    Yes,
+    No,
+}
+
+/// Writes or replaces the file `path` atomically, for its owner only.
+pub fn replace_file(path: &Path, content: &[u8], flush: Flush) -> io::Result<()> {
+    move_into_place(write_beside(path, content, flush)?, path)
+}
+
+/// Writes `content` into a hidden file beside `path`. That is deleted when it is dropped.
+pub fn write_beside(path: &Path, content: &[u8], flush: Flush) -> io::Result<TempPath> {
+    write_named(Builder::new().prefix(".muster-"), path, content, flush)
+}
+
+/// Like [`write_beside`], with a name that `names` makes.
+pub(crate) fn write_named(
+    names: &Builder<'_, '_>,
+    path: &Path,
+    content: &[u8],
+    flush: Flush,
+) -> io::Result<TempPath> {
+    let folder = path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let mut file = names.tempfile_in(folder)?;
+    file.as_file_mut().write_all(content)?;
+    if flush == Flush::Yes {
+        file.as_file().sync_all().or_else(ignore_unsupported)?;
+    }
+    Ok(file.into_temp_path())
+}
+
+/// Gives a written file its final name. `TempPath::persist` wouldn't try again on Windows.
+pub(crate) fn move_into_place(new: TempPath, path: &Path) -> io::Result<()> {
+    let new = new.keep()?;
+    rename(&new, path).inspect_err(|_| drop(fs::remove_file(&new)))
 }
 
 /// Treats it as success that a file system can't flush, such as a network share on macOS.

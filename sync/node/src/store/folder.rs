@@ -2,11 +2,12 @@
 
 use std::{
     fs::{self, DirBuilder, DirEntry, File, OpenOptions},
-    io::{self, Write as _},
+    io,
     path::Path,
 };
 
 use super::disk;
+use crate::store::disk::Flush;
 
 /// Makes the folder `path` and those above it that are missing, for the owner only. Their names are
 /// durable on return.
@@ -24,33 +25,13 @@ pub(crate) fn make_private(path: &Path) -> io::Result<()> {
 /// Writes or replaces the file `path` atomically, readable by its owner only. A power cut during
 /// the call leaves the old or the new content; after the call, the new content is on disk.
 pub(crate) fn write_durably(path: &Path, content: &[u8]) -> io::Result<()> {
-    replace_file(path, content, File::sync_all)?;
+    disk::replace_file(path, content, Flush::Yes)?;
     sync_folder(path)
 }
 
 /// Writes the file `path` like [`write_durably`], but a power cut can damage it.
 pub(crate) fn write_quickly(path: &Path, content: &[u8]) -> io::Result<()> {
-    replace_file(path, content, |_| Ok(()))
-}
-
-/// Writes `content` beside `path`, for the owner only, finishes that file with `finish` and renames
-/// it to `path`.
-fn replace_file(
-    path: &Path,
-    content: &[u8],
-    finish: impl Fn(&File) -> io::Result<()>,
-) -> io::Result<()> {
-    let new = path.with_extension(format!("new-{}", std::process::id()));
-    remove_if_exists(&new)?;
-    let written = create_private(&new).and_then(|mut file| {
-        file.write_all(content)?;
-        finish(&file)?;
-        disk::rename(&new, path)
-    });
-    if written.is_err() {
-        remove_if_exists(&new)?;
-    }
-    written
+    disk::replace_file(path, content, Flush::No)
 }
 
 /// Returns the entries of the folder `path`; none if it isn't there yet.

@@ -7,10 +7,11 @@
 
 use std::{
     fs::File,
-    io::{self, Read as _, Write as _},
-    path::{Path, PathBuf},
+    io::{self, Read as _},
+    path::Path,
 };
 
+use tempfile::TempPath;
 use zeroize::Zeroizing;
 
 use crate::{
@@ -22,7 +23,10 @@ use crate::{
             open_age_file,
         },
     },
-    store::{disk, folder},
+    store::{
+        disk::{self, Flush},
+        folder,
+    },
 };
 
 /// First bytes of a key file under a passphrase.
@@ -75,7 +79,8 @@ impl Identity {
             return self.check_same_keys(path);
         }
         folder::make_private(path.parent().unwrap_or(Path::new("")))?;
-        let new = write_beside(path, self.file_text().as_bytes())?;
+        let new =
+            write_beside(path, self.file_text().as_bytes())?.keep().map_err(io::Error::from)?;
         match folder::rename_finished(&new, path) {
             Err(err) if err.kind() == io::ErrorKind::AlreadyExists => self.check_same_keys(path),
             done => Ok(done?),
@@ -182,17 +187,20 @@ fn read_key_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, IdentityError> {
 
 /// Replaces the key file `path` atomically. Durable on return.
 fn replace_key_file(path: &Path, content: &[u8]) -> Result<(), IdentityError> {
-    disk::rename(write_beside(path, content)?, path)?;
+    disk::move_into_place(write_beside(path, content)?, path)?;
     Ok(folder::sync_folder(path)?)
 }
 
-/// Writes `content` into a new file beside the key file `path`, in place of one that a crash left
-/// behind. Durable on return.
-fn write_beside(path: &Path, content: &[u8]) -> io::Result<PathBuf> {
+/// Writes `content` into a new file beside the key file `path`. Durable on return.
+fn write_beside(path: &Path, content: &[u8]) -> io::Result<TempPath> {
+    // The name is fixed, so that a key which a crash has left behind is found and deleted.
     let new = path.with_extension("new");
     folder::remove_if_exists(&new)?;
-    let mut file = folder::create_private(&new)?;
-    file.write_all(content)?;
-    file.sync_all()?;
-    Ok(new)
+    let name = new.file_name().unwrap_or_default();
+    disk::write_named(
+        tempfile::Builder::new().prefix(name).rand_bytes(0),
+        path,
+        content,
+        Flush::Yes,
+    )
 }

@@ -13,9 +13,12 @@ use muster_base::ids::EnvelopeId;
 use rusqlite::{Connection, OptionalExtension as _, params};
 
 use super::{EnvelopeStore, LogRecord, StoreError};
-use crate::format::{
-    envelope::{MAX_RECORD, VerifiedEnvelope, is_intact},
-    keys::LocalKey,
+use crate::{
+    format::{
+        envelope::{MAX_RECORD, VerifiedEnvelope, is_intact},
+        keys::LocalKey,
+    },
+    store::lock::FileLock,
 };
 
 mod copies;
@@ -41,7 +44,7 @@ pub struct SqliteStore {
     has_failed: bool,
     /// Held while the log is open, so that the file isn't replaced meanwhile.
     #[expect(dead_code, reason = "it is there to be dropped")]
-    lock_file: Option<file::LogLock>,
+    lock_file: Option<FileLock>,
 }
 
 impl SqliteStore {

@@ -43,7 +43,7 @@ use std::{
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, MemberId, StreamId, WorkspaceId},
-    time::Timestamp,
+    time::{DAY_MS, Timestamp},
 };
 use muster_model::control::op::ReplyClaim;
 use serde::{Deserialize, Serialize};
@@ -88,8 +88,6 @@ Please don't edit, move or delete these files. Muster tidies up by itself.\r\n\
 To restore the data on a new computer, choose this folder and enter the\r\n\
 recovery code, or run: muster restore FOLDER\r\n\
 Never keep the recovery code in this folder.\r\n";
-
-const DAY_MS: u64 = 24 * 3_600_000;
 
 /// Purpose of a folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,13 +1,13 @@
 //! Asks the respondent's questions one by one. Each answer is saved at once, so the next run
 //! resumes after it.
 
-use inquire::{InquireError, Text};
 use muster_core::text::labels;
 use muster_model::{review::answer_patch::AnswerPatch, snapshot::progress::required_questions};
 use muster_scoring::{
     answer::AnswerValue,
     framework::{Framework, Node, OpenAnswerKind},
 };
+use rustyline::{Config, DefaultEditor, config::Behavior, error::ReadlineError};
 
 use super::{Args, number_in_words, parse_value, respondent, show, stored_answer};
 use crate::{
@@ -136,8 +136,8 @@ fn read_open_answer(context: &ReviewContext, question: &Node) -> Result<Choice, 
         } else {
             "Your answer:".to_owned()
         };
-    let reply = Text::new(&label).with_help_message("Enter alone skips, Esc quits").prompt();
-    Ok(match unless_cancelled(reply)?.as_deref().map(str::trim) {
+    let reply = read_text(&format!("[Enter alone skips, Ctrl-C quits]\n{label}"), "")?;
+    Ok(match reply.as_deref().map(str::trim) {
         None => Choice::Go(Move::Stop),
         Some("") => Choice::Go(Move::Forward),
         Some(text) => Choice::Value(parse_value(&context.framework, question, text)?),
@@ -151,8 +151,7 @@ fn choose(
     question: &Node,
     current: Option<&AnswerValue>,
 ) -> Result<Choice, Failure> {
-    let Some(reply) = unless_cancelled(Text::new("Your answer:").with_help_message(KEYS).prompt())?
-    else {
+    let Some(reply) = read_text(&format!("[{KEYS}]\nYour answer:"), "")? else {
         return Ok(Choice::Go(Move::Stop));
     };
     Ok(match reply.trim().to_lowercase().as_str() {
@@ -166,15 +165,16 @@ fn choose(
     })
 }
 
+/// Reads one reply; `None` after Ctrl-C or Ctrl-D. A paste of several lines is one reply, so that it
+/// can't answer the next question.
 fn read_text(label: &str, initial: &str) -> Result<Option<String>, Failure> {
-    unless_cancelled(Text::new(label).with_initial_value(&mask_control(initial)).prompt())
-}
-
-/// Turns Escape and Ctrl-C into `None`.
-fn unless_cancelled<T>(reply: Result<T, InquireError>) -> Result<Option<T>, Failure> {
+    let config = Config::builder().behavior(Behavior::PreferTerm).bracketed_paste(true).build();
+    let reply = DefaultEditor::with_config(config).and_then(|mut editor| {
+        editor.readline_with_initial(&format!("{label} "), (&mask_control(initial), ""))
+    });
     match reply {
         Ok(reply) => Ok(Some(reply)),
-        Err(InquireError::OperationCanceled | InquireError::OperationInterrupted) => Ok(None),
+        Err(ReadlineError::Interrupted | ReadlineError::Eof) => Ok(None),
         Err(err) => {
             Err(Failure::failed(err.to_string(), "Answer with `muster answer QUESTION LEVEL`"))
         }

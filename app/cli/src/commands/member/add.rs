@@ -117,7 +117,7 @@ fn read_people(arguments: &[String]) -> Result<Vec<ListedPerson>, Failure> {
     for argument in arguments {
         if argument == "-" {
             let bytes = files::read_stdin(MAX_LIST_BYTES)?;
-            let (text, _) = muster_system::input_files::decode_text(&bytes);
+            let text = files::to_text(&bytes, "The list")?;
             people.extend(people_list::parse(&text));
         } else {
             people.push(people_list::parse_person(argument));

@@ -52,8 +52,7 @@ fn without_link_addresses(text: &str) -> Cow<'_, str> {
 }
 
 fn is_invisible(character: char) -> bool {
-    matches!(character, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2064}' | '\u{feff}')
-        || (character.is_control() && character != '\t')
+    muster_base::names::is_invisible(character) || (character.is_control() && character != '\t')
 }
 
 /// Returns the ASCII character that was typed for `character`.

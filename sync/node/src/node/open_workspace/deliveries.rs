@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, ReviewId},
-    time::Timestamp,
+    time::{DAY_MS, Timestamp},
 };
 use muster_model::content::edit::Edit;
 use serde::{Deserialize, Serialize};
@@ -145,7 +145,7 @@ impl OpenWorkspace {
         written: Timestamp,
     ) -> Result<(), CommandError> {
         /// Time in which two emails may cross.
-        const CROSSING_MS: u64 = 24 * 3_600_000;
+        const CROSSING_MS: u64 = DAY_MS;
         let lanes =
             self.workspace.reviews.values().filter_map(|it| it.lanes.get(&self.workspace.me?));
         let sent = lanes.filter_map(|it| it.submitted.as_ref()).map(|(time, _)| *time).max();

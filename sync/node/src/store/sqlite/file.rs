@@ -9,7 +9,7 @@
 //! section 2.2.
 
 use std::{
-    fs::{self, File, OpenOptions, TryLockError},
+    fs::{self, File, OpenOptions},
     io,
     path::{Path, PathBuf},
     time::Duration,
@@ -19,7 +19,7 @@ use muster_base::version::{FORMAT, OLDEST_FORMAT, OtherFormat};
 use rusqlite::{Connection, ErrorCode, MAIN_DB, OpenFlags, config::DbConfig};
 
 use super::SqliteStore;
-use crate::store::{EnvelopeStore as _, StoreError, folder};
+use crate::store::{EnvelopeStore as _, StoreError, folder, lock::FileLock};
 
 /// `user_version` of the files. It is four ahead of the format.
 const VERSION: u8 = FORMAT + 4;
@@ -201,43 +201,25 @@ fn connect_immutable(path: &Path) -> Result<Connection, StoreError> {
     connect_file(Path::new(&format!("file:{}?immutable=1", escape_uri(path)?)), flags)
 }
 
-/// A lock on a log, which ends when this is dropped.
-#[derive(Debug)]
-pub(super) struct LogLock(File);
-
-impl Drop for LogLock {
-    fn drop(&mut self) {
-        // Closing the file isn't enough: a child process that another thread is just starting has
-        // a copy of the descriptor, and would keep the lock until its program begins.
-        if let Err(err) = self.0.unlock() {
-            tracing::debug!(%err, "the log can't be unlocked");
-        }
-    }
-}
-
 /// Takes a shared lock on the log at `path`. It keeps a repair, which needs [`lock_exclusive`], from
 /// replacing a log in use. `None` if locking isn't possible here.
-pub(super) fn lock_shared(path: &Path) -> Result<Option<LogLock>, StoreError> {
+pub(super) fn lock_shared(path: &Path) -> Result<Option<FileLock>, StoreError> {
     let Ok(file) = open_lock_file(path) else { return Ok(None) };
-    match file.try_lock_shared() {
-        Ok(()) => Ok(Some(LogLock(file))),
-        Err(TryLockError::WouldBlock) => Err(StoreError::Busy),
-        Err(TryLockError::Error(err)) => {
+    match FileLock::try_shared(file) {
+        Ok(lock) => lock.map(Some).ok_or(StoreError::Busy),
+        Err(err) => {
             tracing::warn!(%err, "the log can't be locked");
             Ok(None)
         }
     }
 }
 
-/// Takes an exclusive lock on the log at `path`.
-pub(super) fn lock_exclusive(path: &Path) -> Result<LogLock, StoreError> {
-    let file = open_lock_file(path)?;
-    match file.try_lock() {
-        Err(TryLockError::WouldBlock) => Err(StoreError::Busy),
-        Err(TryLockError::Error(err)) if err.kind() != io::ErrorKind::Unsupported => {
-            Err(err.into())
-        }
-        Ok(()) | Err(TryLockError::Error(_)) => Ok(LogLock(file)),
+/// Takes an exclusive lock on the log at `path`. `None` if the file system has no locks.
+pub(super) fn lock_exclusive(path: &Path) -> Result<Option<FileLock>, StoreError> {
+    match FileLock::try_exclusive(open_lock_file(path)?) {
+        Ok(lock) => lock.map(Some).ok_or(StoreError::Busy),
+        Err(err) if err.kind() == io::ErrorKind::Unsupported => Ok(None),
+        Err(err) => Err(err.into()),
     }
 }
 
@@ -392,7 +374,7 @@ mod tests {
         drop(shared);
 
         let exclusive = lock_exclusive(&log).unwrap();
-        let _copy_of_exclusive = exclusive.0.try_clone().unwrap();
+        let _copy_of_exclusive = exclusive.as_ref().unwrap().0.try_clone().unwrap();
         drop(exclusive);
         assert!(lock_shared(&log).unwrap().is_some());
     }

@@ -2,11 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::{ids::DeviceId, time::Timestamp, version::OtherFormat};
+use muster_base::{
+    ids::DeviceId,
+    time::{DAY_MS, Timestamp},
+    version::OtherFormat,
+};
 use muster_model::{control::op::Role, rights::refusal::Refusal, snapshot::warning::EnvelopeFlaw};
 
 use super::{
-    Attachments, BundleIndex, DAY_MS, FileContent, FileFlaw, FolderKind, FolderListing, FolderSync,
+    Attachments, BundleIndex, FileContent, FileFlaw, FolderKind, FolderListing, FolderSync,
     KnownFile, MAX_FILE, PendingRequest, ReadFiles, has_passed, joining, notices,
     path_behind_placeholder,
 };

@@ -8,13 +8,13 @@ use std::collections::BTreeSet;
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, MemberId},
-    time::Timestamp,
+    time::{DAY_MS, Timestamp},
 };
 use muster_model::control::op::Role;
 
 use super::{
-    Attachments, BundleIndex, DAY_MS, Erased, FileContent, FileFlaw, FileStamp, FolderKind,
-    FolderSync, KnownFile, backup, has_passed, hex_prefix, joining, subfolder_name,
+    Attachments, BundleIndex, Erased, FileContent, FileFlaw, FileStamp, FolderKind, FolderSync,
+    KnownFile, backup, has_passed, hex_prefix, joining, subfolder_name,
 };
 use crate::{
     format::{
