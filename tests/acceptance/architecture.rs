@@ -310,7 +310,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
     ("sync/node/src", &["format", "store", "replica", "transport", "node"]),
     ("sync/node/src/format", &[
-        "encoding", "format_3", "randomness", "keys", "crypto_provider", "envelope", "attachment", "index", "receipt",
+        "encoding", "legacy", "randomness", "keys", "crypto_provider", "envelope", "attachment", "index", "receipt",
         "relay", "address", "direct_sync", "ticket", "join_request", "bundle", "request_book",
     ]),
     ("sync/node/src/transport", &["engine", "attachments", "folder", "net"]),

@@ -11,5 +11,4 @@ pub mod free_text;
 pub mod last_ratings;
 pub mod retrospect;
 pub mod signed_copy;
-pub(crate) mod splice;
 pub mod summary;

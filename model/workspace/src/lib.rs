@@ -70,6 +70,7 @@ pub mod document;
 pub mod editions;
 pub mod findings;
 pub mod intent;
+mod legacy;
 pub mod people;
 pub mod plan;
 pub mod review;

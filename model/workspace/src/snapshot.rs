@@ -20,7 +20,6 @@ pub mod drafts;
 pub mod estimate;
 pub mod findings;
 pub mod fixed_names;
-mod format_3;
 pub mod last_answers;
 mod lead_judgement;
 pub mod marked_devices;

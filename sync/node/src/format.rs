@@ -10,7 +10,7 @@ pub mod crypto_provider;
 pub mod direct_sync;
 pub(crate) mod encoding;
 pub mod envelope;
-pub(crate) mod format_3;
+pub(crate) mod legacy;
 pub mod index;
 pub mod join_request;
 pub mod keys;

@@ -7,7 +7,6 @@
 
 mod checks;
 mod entry;
-mod fields;
 mod known;
 mod parts;
 mod plan;

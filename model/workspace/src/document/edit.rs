@@ -21,7 +21,7 @@ use muster_base::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::content::splice::Splice;
+use crate::legacy::splice::Splice;
 
 /// Longest encoded edit, in bytes.
 const MAX_BYTES: usize = 255 * 1024;

@@ -28,18 +28,8 @@ use muster_scoring::{
     score::ScoringInputs,
 };
 
-use super::{Review, Workspace, format_3};
-use crate::{
-    content::{
-        action::{
-            Action, ActionPlan, ActionState, FollowUpEntry, FollowUpKey, FollowUpValue,
-            WrittenSummary,
-        },
-        check::{CheckLog, CheckOutcome, LoggedCheck},
-        finding::{FindingEntry, FindingField, FindingRecord, FindingState, Occasion, StateChange},
-    },
-    control::ReviewState,
-};
+use super::{Review, Workspace};
+use crate::{content::{action::{Action, ActionPlan, ActionState, FollowUpEntry, FollowUpKey, FollowUpValue, WrittenSummary}, check::{CheckLog, CheckOutcome, LoggedCheck}, finding::{FindingEntry, FindingField, FindingRecord, FindingState, Occasion, StateChange}}, control::ReviewState, legacy};
 
 pub use self::proposals::Shortfall;
 
@@ -273,7 +263,7 @@ impl Workspace {
     }
 
     fn stored_findings(&self, series: &[&Review], plan: &ActionPlan) -> Vec<ListedFinding> {
-        let mut records = format_3::findings::read_findings(self, series, plan);
+        let mut records = legacy::findings::read_findings(self, series, plan);
         records.extend(plan.finding_records().map(|(id, it)| (id.clone(), it.clone())));
         records.into_iter().map(|(id, it)| ListedFinding::new(id, it, plan)).collect()
     }

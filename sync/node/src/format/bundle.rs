@@ -36,7 +36,7 @@ use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 pub use self::request::RequestFile;
-use super::format_3;
+use super::legacy;
 use crate::format::{
     encoding::{WriterFlavor, byte_strings, decode_exact},
     keys::{
@@ -353,8 +353,8 @@ pub fn open_bundle(
     })?;
     let (version, _) = strip_header(bytes, MAGIC)?;
     let content = content.strip_prefix(&[version]).ok_or(BundleError::Damaged)?;
-    let opened = if version == format_3::BUNDLE_VERSION {
-        format_3::decode_bundle(content)
+    let opened = if version == legacy::BUNDLE_VERSION {
+        legacy::decode_bundle(content)
     } else {
         decode_exact(content)
     };

@@ -18,7 +18,7 @@ use muster_base::{
 use muster_model::snapshot::Workspace;
 use serde::{Deserialize, Serialize};
 
-use super::format_3::implied_format;
+use super::legacy::implied_format;
 use crate::format::{
     index::{BUCKET_SIZE, DevicePrefix, Digest, EnvelopeIndex, placeholder_id},
     keys::identity::{Signer, is_valid_signature},

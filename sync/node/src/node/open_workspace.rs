@@ -65,7 +65,7 @@ use super::{
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
-        format_3::implied_format,
+        legacy::implied_format,
         join_request::JoinRequest,
         keys::identity::Identity,
         receipt::Receipt,

@@ -10,10 +10,7 @@ use super::{
     Dossier,
     entry::{DossierKey, from_json, read_setting},
 };
-use crate::content::{
-    action::{FollowUpKey, FollowUpValue},
-    check::{CheckPlace, CheckStage, StoredChecks, legacy::LegacyChecks},
-};
+use crate::content::{action::{FollowUpKey, FollowUpValue}, check::{CheckPlace, CheckStage, StoredChecks}};
 
 /// Beginnings of the settings that tell of checks. Others aren't parsed.
 const SETTINGS: [&str; 3] = [
@@ -72,29 +69,3 @@ impl StoredChecks {
     }
 }
 
-impl LegacyChecks {
-    fn add_setting(&mut self, review: ReviewId, key: JudgementKey, value: JudgementValue) {
-        match (key, value) {
-            (JudgementKey::Check(question), JudgementValue::Check(check)) => {
-                self.add_check(CheckPlace::during(review), question, Some(check));
-            }
-            (JudgementKey::Check(question), _) => {
-                self.add_check(CheckPlace::during(review), question, None);
-            }
-            (JudgementKey::Carried(CarriedKey::Check(question)), JudgementValue::Carried(copy)) => {
-                if let CarriedContent::Check(check) = &copy.content {
-                    let place = CheckPlace { review, stage: CheckStage::Before };
-                    self.add_check(place, question, Some(check.clone()));
-                }
-            }
-            (JudgementKey::Carried(CarriedKey::List), _) => {
-                self.complete_copies.insert(review);
-            }
-            _ => {}
-        }
-    }
-
-    fn add_check(&mut self, place: CheckPlace, question: NodeId, check: Option<Check>) {
-        self.places.entry(place).or_default().entry(question).or_default().extend(check);
-    }
-}

@@ -20,7 +20,7 @@ use super::OpenWorkspace;
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
-        format_3::implied_format,
+        legacy::implied_format,
         ticket::{Ticket, verification_words},
     },
     node::{

@@ -42,7 +42,7 @@ struct ReviewFinding {
 }
 
 /// Returns the findings that format 3 left in `series`, each as its last review had it.
-pub(in crate::snapshot) fn read_findings(
+pub(crate) fn read_findings(
     workspace: &Workspace,
     series: &[&Review],
     plan: &ActionPlan,

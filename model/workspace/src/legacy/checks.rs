@@ -9,9 +9,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{CheckId, NodeId, ReviewId};
-use muster_scoring::{answer::judgement::Check, framework::Framework};
+use muster_scoring::{answer::judgement::{Check, CarriedContent, CarriedKey, JudgementKey, JudgementValue}, framework::Framework};
 
-use super::{CheckOutcome, CheckPlace, CheckRecord, CheckStage, derive_id};
+use crate::content::check::{CheckOutcome, CheckPlace, CheckRecord, CheckStage, derive_id};
 
 /// The entries of those formats that tell of checks.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -25,12 +25,37 @@ pub(crate) struct LegacyChecks {
 }
 
 impl LegacyChecks {
-    pub(super) fn checks(&self) -> impl Iterator<Item = &Check> {
+    pub(crate) fn add_setting(&mut self, review: ReviewId, key: JudgementKey, value: JudgementValue) {
+        match (key, value) {
+            (JudgementKey::Check(question), JudgementValue::Check(check)) => {
+                self.add_check(CheckPlace::during(review), question, Some(check));
+            }
+            (JudgementKey::Check(question), _) => {
+                self.add_check(CheckPlace::during(review), question, None);
+            }
+            (JudgementKey::Carried(CarriedKey::Check(question)), JudgementValue::Carried(copy)) => {
+                if let CarriedContent::Check(check) = &copy.content {
+                    let place = CheckPlace { review, stage: CheckStage::Before };
+                    self.add_check(place, question, Some(check.clone()));
+                }
+            }
+            (JudgementKey::Carried(CarriedKey::List), _) => {
+                self.complete_copies.insert(review);
+            }
+            _ => {}
+        }
+    }
+
+    pub(crate) fn add_check(&mut self, place: CheckPlace, question: NodeId, check: Option<Check>) {
+        self.places.entry(place).or_default().entry(question).or_default().extend(check);
+    }
+
+    pub(crate) fn checks(&self) -> impl Iterator<Item = &Check> {
         self.places.values().flat_map(BTreeMap::values).flatten().chain(self.replaced.values())
     }
 
     /// Returns the records of the places that have a time.
-    pub(super) fn translate<T: Ord>(
+    pub(crate) fn translate<T: Ord>(
         &self,
         framework: &Framework,
         time_of: impl Fn(CheckPlace) -> Option<T>,

@@ -19,11 +19,7 @@ use muster_scoring::answer::{
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::{
-    Dossier, DossierEntries,
-    entry::{DossierKey, from_json, read_setting},
-};
-use crate::document::{AuthoredValue, edit::TextId, known::is_fully_read};
+use crate::document::{AuthoredValue, edit::TextId, known::is_fully_read, dossier::{Dossier, DossierEntries, entry::{DossierKey, from_json, read_setting}}};
 
 /// Most distinct concurrent values that are read for a field, and most bases for a part.
 const MAX_VERSIONS: usize = 16;
@@ -79,7 +75,7 @@ struct Part<'a> {
 impl Dossier<'_> {
     /// Returns the settings that were made in `review` as of `heads`, with whole settings in place
     /// of the bases.
-    pub(super) fn assembled_settings(
+    pub(crate) fn assembled_settings(
         self,
         review: ReviewId,
         heads: Option<&[EditId]>,
@@ -216,7 +212,7 @@ fn assemble(part: &JudgementKey, base: &Fields, changed: Fields) -> Option<Judge
 }
 
 /// Returns whether `text` is a base of `part` that this version reads completely.
-pub(super) fn is_known_base(part: &JudgementKey, text: &str) -> bool {
+pub(crate) fn is_known_base(part: &JudgementKey, text: &str) -> bool {
     let read = from_json(text).and_then(|stored: FieldBase| {
         let base = to_fields(&assemble(part, &stored.base, Fields::new())?)?;
         Some(FieldBase { base, ..stored })
@@ -226,7 +222,7 @@ pub(super) fn is_known_base(part: &JudgementKey, text: &str) -> bool {
 
 /// Returns whether this version knows the field `name` of `part`, and reads its value `text`
 /// completely.
-pub(super) fn is_known_field(part: &JudgementKey, name: &str, text: &str) -> bool {
+pub(crate) fn is_known_field(part: &JudgementKey, name: &str, text: &str) -> bool {
     let read = from_json(text).and_then(|stored| match stored {
         StoredField::Text(_) => TEXT_FIELDS.contains(&name).then_some(stored),
         StoredField::Value(value) => {
