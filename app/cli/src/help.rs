@@ -42,44 +42,21 @@ Global options:
 `muster COMMAND --help` explains one. `muster util man | man -l -` has the rest.
 ";
 
-/// Commands, each with the names that people guess for it or know from earlier versions.
+/// Commands, each with the names that people guess for it.
 pub(crate) const GUESSES: &[(&str, &[&str])] = &[
-    ("--help", &["guide"]),
-    ("action edit", &["action set", "action close"]),
-    ("action list", &["plan", "action show"]),
-    ("answer", &["evidence"]),
-    ("config", &["network", "settings", "org defaults"]),
-    ("discuss", &["disagreement", "history"]),
-    ("export", &["answers export", "bundle export"]),
-    ("finding edit", &["finding change"]),
-    ("folder add", &["backup", "folder move"]),
-    ("import", &["bundle", "answers import"]),
-    (
-        "init",
-        &[
-            "new",
-            "create",
-            "start",
-            "setup",
-            "org create",
-            "organisation create",
-            "workspace create",
-        ],
-    ),
+    ("action edit", &["action close"]),
+    ("action list", &["plan"]),
+    ("config", &["settings"]),
+    ("folder add", &["backup"]),
+    ("init", &["new", "create", "start", "setup", "org create", "organisation create"]),
     ("member", &["people"]),
-    ("member edit", &["assign", "member role", "member title"]),
-    ("member remove", &["member revoke-device"]),
-    ("org", &["organisation", "organization", "workspace"]),
-    ("org recovery-code", &["org new-recovery-code"]),
-    ("resolve", &["conflicts", "review accept-late", "member approve", "member dispute"]),
+    ("member edit", &["assign"]),
+    ("org", &["organisation", "organization"]),
+    ("resolve", &["conflicts"]),
     ("result", &["score", "gaps", "compare"]),
-    ("review edit", &["target", "review due", "assessment set", "finding summary"]),
-    ("review end", &["reveal", "review reveal", "review end-collecting"]),
-    ("review finish", &["xray", "review close", "review finish-unsigned"]),
-    ("review list", &["review next"]),
+    ("review finish", &["review close"]),
     ("review open", &["assessment", "review new", "review create", "review start"]),
     ("send", &["submit"]),
-    ("serve", &["address"]),
     ("status", &["org show", "review show"]),
 ];
 
@@ -93,22 +70,6 @@ const VERBS: [(&str, &str); 6] = [
     ("show", "list"),
 ];
 
-/// Former commands whose work only the window does.
-const IN_THE_WINDOW: [&str; 13] = [
-    "action ask",
-    "action comment",
-    "action import",
-    "action replies",
-    "action routine",
-    "answers clear",
-    "answers settle",
-    "comment",
-    "framework diff",
-    "review change-framework",
-    "review erase-notes",
-    "review leave-out",
-    "review restore",
-];
 
 /// Gives `muster` its overview, which is the only help that lists the options of every command.
 pub(crate) fn with_overview(muster: Command) -> Command {
@@ -162,9 +123,6 @@ fn guess(muster: &Command, group: &str, words: &[&str]) -> Option<String> {
     let word = *words.first()?;
     let typed = format!("{group}{} ", words.join(" "));
     let is_typed = |name: &str| typed.starts_with(&format!("{name} "));
-    if IN_THE_WINDOW.into_iter().any(is_typed) {
-        return Some("The window does this: run `muster` without a command".to_owned());
-    }
     let guesses =
         GUESSES.iter().flat_map(|(command, names)| names.iter().map(move |it| (*it, *command)));
     let listed = guesses.filter(|(name, _)| is_typed(name)).max_by_key(|(name, _)| name.len());

@@ -201,7 +201,6 @@ fn a_wrong_guess_names_the_right_command() {
             assert_eq!(remedy(guess), format!("Did you mean `muster {command}`?"));
         }
     }
-    assert!(remedy("action routine add").contains("window"));
     assert_eq!(remedy("init Harbour --shrot"), "Did you mean --short?");
     assert_eq!(remedy("review import"), "See `muster review import --help`");
 }

@@ -20,7 +20,7 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
-    collect::{asked::find_sections, contact::ContactStatus, participation},
+    collect::{asked::find_section, contact::ContactStatus, participation},
     plan::telling,
     text::{
         advice::Advice,
@@ -265,7 +265,7 @@ impl Ask {
             return Some(tr!("ask-form-unsaved").to_owned());
         };
         if let Some(guest) =
-            guests.find(|it| find_sections(form, &self.review, &self.framework, *it).is_empty())
+            guests.find(|it| find_section(form, &self.review, &self.framework, *it).is_none())
         {
             return Some(tr!("ask-form-lacks", name = labels::member_name(&self.workspace, guest)));
         }

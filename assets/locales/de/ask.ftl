@@ -42,12 +42,6 @@ ask-thanks = Danke, dass Sie sich die Zeit nehmen
 ask-reference = Kennzeichen für Ihre Antwort:
 
 # Sentences of requests up to version 0.4. Replies quote them, so they must keep their words.
-ask-earlier-how =
-    Antworten Sie einfach auf diese E-Mail und schreiben Sie hinter jeden Doppelpunkt die Nummer eines Reifegrads, gern mit Komma und
-    Begründung. Die vollständigen Fragen stehen weiter unten, mit einer Beschreibung jedes Reifegrads.
-ask-earlier-legend = Die Reifegrade: { $levels }
-ask-earlier-promise-open = Ihre Notizen lesen nur Moderation und Leitung; alle heutigen und künftigen Mitglieder sehen Ihre Reifegrade mit Namen.
-ask-earlier-promise-blind = Ihre Notizen lesen nur Moderation und Leitung; nach dem Sammeln sehen alle heutigen und künftigen Mitglieder Ihre Reifegrade mit Namen.
 
 ask-answers = { $n ->
     [0] Keine Antworten von { $name }
@@ -119,7 +113,6 @@ ask-new-mail-to = Neue E-Mail an { $name }
 ask-paste = Text kopiert
 ask-paste-about = Er ist zu lang für einen Link. Fügen Sie ihn in die neue E-Mail ein.
 ask-attach-sheet = { $name } selbst anhängen
-ask-older-requests = Frühere Anfragen stammen aus einer anderen Version von Muster, daher sind ihre Adressen und Codes nicht lesbar: Geben Sie die Adressen neu ein und bestätigen Sie bei früheren Antworten, von wem sie sind.
 ask-not-written = Die Entwürfe können nicht geschrieben werden: { $why }
 ask-written = Die Entwürfe sind bereit
 ask-write-sheets = Excel-Dateien speichern…

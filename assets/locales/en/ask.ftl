@@ -39,12 +39,6 @@ ask-thanks = Thank you for taking the time,
 ask-reference = Reference for your reply:
 
 # Sentences of requests up to version 0.4. Replies quote them, so they must keep their words.
-ask-earlier-how =
-    Just reply to this email and put the number of a level after each colon. You can add a comma and a reason. The full questions
-    follow below, with a description of each level.
-ask-earlier-legend = The levels: { $levels }
-ask-earlier-promise-open = Only those who run reviews read your notes; all current and future members see your levels by name.
-ask-earlier-promise-blind = Only those who run reviews read your notes; after collecting, all current and future members see your levels by name.
 
 ask-answers = { $n ->
     [0] No answers from { $name }
@@ -113,7 +107,6 @@ ask-new-mail-to = New email to { $name }
 ask-paste = Text copied
 ask-paste-about = It is too long for a link, so paste it into the new email.
 ask-attach-sheet = Attach { $name } yourself
-ask-older-requests = Earlier requests were written by another version of Muster, so their addresses and codes can’t be read: enter the addresses again, and confirm who sent each earlier reply.
 ask-not-written = The drafts can’t be written: { $why }
 ask-written = The drafts are ready
 ask-write-sheets = Save Excel sheets…

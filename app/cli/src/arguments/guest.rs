@@ -15,7 +15,6 @@ enum RouteArgument {
     Interview,
     Mail,
     Sheet,
-    #[value(alias = "web-page")]
     Form,
 }
 

@@ -100,9 +100,6 @@ pub(super) async fn run(
     // The use case refuses too, but an error about a name would come first.
     workspace.may(args.purpose().permission(review.id))?;
     let book = session.node().request_book(workspace.id).await?;
-    if book.has_unreadable {
-        out.note(tr!("ask-older-requests"))?;
-    }
     let mut recipients = Vec::new();
     let members = if args.thanks {
         args.find_people_to_tell(&context, &book, out)?

@@ -21,16 +21,13 @@ pub fn expected_questions(
     (!asked.is_empty()).then(|| asked.into_iter().map(|it| it.id.clone()).collect())
 }
 
-/// Returns the sections of `form` that have exactly the questions of `member`; none if it lacks
-/// them.
-///
-/// That is one section, except in a form that Muster 0.4 wrote.
-pub fn find_sections<'a>(
+/// Returns the section of `form` that has exactly the questions of `member`.
+pub fn find_section<'a>(
     form: &'a FormOutline,
     review: &Review,
     framework: &Framework,
     member: MemberId,
-) -> Vec<&'a FormPart> {
+) -> Option<&'a FormPart> {
     let in_review: BTreeSet<&NodeId> =
         review.questions(framework).iter().map(|it| &it.id).collect();
     let own = if review.assignments.is_empty() {
@@ -38,20 +35,10 @@ pub fn find_sections<'a>(
     } else {
         review.questions_of(framework, member).iter().map(|it| &it.id).collect()
     };
-    let mut sections = Vec::new();
-    let mut covered = BTreeSet::new();
-    for section in &form.parts {
+    form.parts.iter().find(|section| {
         // Questions may have been left out since the form was written.
         let questions: BTreeSet<_> =
             section.questions.iter().filter(|it| in_review.contains(it)).collect();
-        if questions.is_empty() || !questions.is_subset(&own) {
-            continue;
-        }
-        if questions == own {
-            return vec![section];
-        }
-        covered.extend(questions);
-        sections.push(section);
-    }
-    if !form.has_choice && covered == own { sections } else { Vec::new() }
+        !questions.is_empty() && questions == own
+    })
 }

@@ -376,7 +376,7 @@ fn level_text(scale: &Scale, choice: &ScaleOption, label: &str) -> String {
 }
 
 /// Returns the option that is written as `3 – Defined` or `3 (Defined)`. The label takes
-/// precedence, because earlier versions of Muster wrote the level's value instead of its number.
+/// precedence, because other tools number the same levels differently.
 fn option_by_number_and_label<'a>(scale: &'a Scale, wanted: &str) -> Option<&'a ScaleOption> {
     let in_brackets = || wanted.strip_suffix(')')?.split_once('(');
     let (number, label) = wanted.split_once(['–', '-', '—']).or_else(in_brackets)?;

@@ -76,13 +76,6 @@ fn shortened_title(framework: &Framework, question: &Node, length: usize) -> Str
     format!("{} …", beginning.rsplit_once(' ').map_or(beginning.as_str(), |(first, _)| first))
 }
 
-/// Returns the numbers and names of a question's levels in one line, as requests had it up to
-/// version 0.4.
-pub(crate) fn legend(framework: &Framework, question: &Node) -> Option<String> {
-    let levels = framework.scale_of(question)?.numbered_levels();
-    let names: Vec<String> = levels.map(|(number, it)| level_name(framework, number, it)).collect();
-    Some(tr!("ask-earlier-legend", levels = names.join(", ")))
-}
 
 /// Returns the names of questions in mails: the reference, or the id if several questions share a
 /// reference.
@@ -181,8 +174,8 @@ pub(crate) fn standing_line(
     Some(tr!("ask-last-decided", answer = level_name(framework, number, choice)))
 }
 
-/// Returns all lines that [`last_answer_line`], [`standing_line`] and [`legend`] can return, in
-/// every language. `translated` has the framework in each of [`Locale::ALL`].
+/// Returns all lines that [`last_answer_line`] and [`standing_line`] can return, in every language.
+/// `translated` has the framework in each of [`Locale::ALL`].
 fn level_lines(translated: &[Arc<Framework>]) -> BTreeSet<String> {
     let lines_of = |framework: &Framework| {
         let lines = framework.questions().into_iter().flat_map(|question| {
@@ -196,7 +189,6 @@ fn level_lines(translated: &[Arc<Framework>]) -> BTreeSet<String> {
             values
                 .filter_map(|it| last_answer_line(framework, question, &it))
                 .chain(standing)
-                .chain(legend(framework, question))
                 .collect::<Vec<String>>()
         });
         lines.collect::<BTreeSet<String>>()
@@ -242,7 +234,6 @@ pub(crate) fn prepare_questions_with(
     let mut phrases = in_all_languages(|| {
         vec![
             tr!("ask-how"),
-            tr!("ask-earlier-how"),
             tr!("ask-else"),
             tr!("ask-overdue"),
             tr!("ask-thanks"),
@@ -260,7 +251,6 @@ pub(crate) fn prepare_questions_with(
         phrases.extend(with_locale(language, || {
             [Secrecy::Open, Secrecy::Blind].map(promise::describe)
         }));
-        phrases.extend(with_locale(language, earlier_promises));
     }
     let dimensions =
         translated.iter().flat_map(|it| it.dimensions().iter().map(|at| it.localized(&at.text)));
@@ -271,11 +261,6 @@ pub(crate) fn prepare_questions_with(
     AskedQuestions::new(asked, &phrases)
 }
 
-/// Returns the promises that requests gave up to version 0.4. Replies still quote them.
-pub(crate) fn earlier_promises() -> [String; 2] {
-    let readers = [tr!("ask-earlier-promise-open"), tr!("ask-earlier-promise-blind")];
-    readers.map(|it| format!("{it} {}", tr!("ask-promise-reports")))
-}
 
 /// Returns each title that a request may give `question`, once.
 fn titles_of(question: &Node, translated: &[Arc<Framework>]) -> Vec<String> {

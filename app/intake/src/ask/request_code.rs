@@ -18,10 +18,6 @@ impl<'a> RequestCodes<'a> {
         Self(personal.map(|it| (it.code(), it)).collect())
     }
 
-    /// Returns the codes of the requests for status.
-    pub(crate) fn of_status(book: &'a RequestBook) -> Self {
-        Self(book.status_requests.iter().map(|it| (it.sent.code(), &it.sent)).collect())
-    }
 
     /// Returns the request whose code `text` contains, and the code as written there.
     pub(crate) fn find<'t>(&self, text: &'t str) -> Option<(&'a SentRequest, &'t str)> {

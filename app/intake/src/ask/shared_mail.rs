@@ -7,7 +7,7 @@ use muster_base::time::Date;
 use muster_core::text::versions::with_download_address;
 use muster_core::{
     brief::Brief,
-    collect::asked::find_sections,
+    collect::asked::find_section,
     plan::{PlanView, telling::open_work},
     result::page::BoardSummary,
     text::{
@@ -58,7 +58,7 @@ impl RequestContext<'_> {
         let mut people: BTreeMap<&str, Vec<String>> = BTreeMap::new();
         for guest in self.workspace.members.values().filter(|it| form::uses_form(self.requests, it))
         {
-            for section in find_sections(form, self.review, self.framework, guest.id) {
+            if let Some(section) = find_section(form, self.review, self.framework, guest.id) {
                 people.entry(&section.title).or_default().push(spoken_name(&guest.name));
             }
         }

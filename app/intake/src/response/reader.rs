@@ -160,7 +160,6 @@ struct ReviewQuestions {
 struct ResponseReader<'a> {
     context: IntakeContext<'a>,
     codes: RequestCodes<'a>,
-    status_codes: RequestCodes<'a>,
     /// Questions of the reviews that were answered so far.
     asked: BTreeMap<ReviewId, Arc<ReviewQuestions>>,
     received: ReceivedFiles,
@@ -199,7 +198,6 @@ impl<'a> ResponseReader<'a> {
         Self {
             context,
             codes: RequestCodes::new(context.requests),
-            status_codes: RequestCodes::of_status(context.requests),
             asked: BTreeMap::new(),
             received: ReceivedFiles::default(),
             budget: ReadingBudget::default(),
@@ -496,8 +494,7 @@ impl ResponseReader<'_> {
     fn is_status_reply(&self, subject: &str, texts: &[String]) -> bool {
         let written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let mut searched = written.take_while(|it| self.codes.find(it).is_none());
-        // Requests from Muster 0.4 have a code.
-        searched.any(|it| quotes_request(it) || self.status_codes.find(it).is_some())
+        searched.any(quotes_request)
     }
 
     /// Reads the answers that the sender typed.

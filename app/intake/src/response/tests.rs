@@ -27,22 +27,12 @@ use crate::{
     response::reader,
 };
 
-/// The order of a request's lines.
-#[derive(Debug, Clone, Copy)]
-enum Layout {
-    /// Each question has its levels, then its answer line.
-    OneList,
-    /// Version 0.4 put all answer lines first, and the questions below the signature.
-    AnswerLinesFirst,
-}
 
-const LAYOUTS: [Layout; 2] = [Layout::OneList, Layout::AnswerLinesFirst];
 
 /// Returns the text of a request, without greeting and code. It asks the questions `names`, or all
 /// if that is empty.
 fn request_text(
     framework: &Arc<Framework>,
-    layout: Layout,
     language: Locale,
     names: &[&str],
 ) -> String {
@@ -59,34 +49,17 @@ fn request_text(
             question_text::standing_line(&framework, it, &framework.scale_of(it)?.options[0].id)
         };
         let blocks = request::write_questions(&framework, &questions, &last, &decided);
-        let paragraphs = match layout {
-            Layout::OneList => [
-                &promise::describe(Secrecy::Blind),
-                tr!("ask-how"),
-                tr!("ask-else"),
-                tr!("ask-repeat"),
-                &blocks.join("\n\n"),
-                tr!("ask-thanks"),
-            ]
-            .join("\n\n"),
-            Layout::AnswerLinesFirst => {
-                let parts = blocks.iter().map(|it| it.rsplit_once('\n').unwrap_or((it, "")));
-                let (sections, mut lines): (Vec<&str>, Vec<&str>) = parts.unzip();
-                lines.retain(|it| !it.is_empty());
-                [
-                    &question_text::earlier_promises()[1],
-                    tr!("ask-repeat"),
-                    tr!("ask-earlier-how"),
-                    &question_text::legend(&framework, questions[0]).unwrap_or_default(),
-                    &lines.join("\n"),
-                    tr!("ask-else"),
-                    tr!("ask-thanks"),
-                    &sections.join("\n\n"),
-                ]
-                .join("\n\n")
-            }
-        };
-        [tr!("ask-purpose"), &paragraphs, tr!("ask-reference")].join("\n\n")
+        [
+            tr!("ask-purpose"),
+            &promise::describe(Secrecy::Blind),
+            tr!("ask-how"),
+            tr!("ask-else"),
+            tr!("ask-repeat"),
+            &blocks.join("\n\n"),
+            tr!("ask-thanks"),
+            tr!("ask-reference"),
+        ]
+        .join("\n\n")
     })
 }
 
@@ -141,15 +114,12 @@ fn a_quoted_request_contains_no_answers_and_no_remarks() {
     let check = |language: Locale| {
         for framework in framework::shipped_frameworks() {
             let asked = question_text::prepare_questions(&framework);
-            let texts = LAYOUTS.map(|it| request_text(&framework, it, language, &[]));
+            let text = request_text(&framework, language, &[]);
             let is_short = framework.questions().len() < 60;
             let narrow: &[(&str, usize)] =
                 if is_short { &[("> > ", 60), ("", 30), ("", 12)] } else { &[] };
-            let wrappings = [("> ", 76), ("", 1000)].iter().chain(narrow);
-            for (text, (mark, width)) in
-                wrappings.flat_map(|it| texts.iter().map(move |text| (text, it)))
-            {
-                let mut read = asked.parse_reply(&wrap_lines(text, mark, *width));
+            for (mark, width) in [("> ", 76), ("", 1000)].iter().chain(narrow) {
+                let mut read = asked.parse_reply(&wrap_lines(&text, mark, *width));
                 let name = &framework.pack().id;
                 // Lines of a word or two can't all be recognised. They may be shown, but nothing is
                 // ticked.
@@ -171,10 +141,8 @@ fn a_quoted_request_contains_no_answers_and_no_remarks() {
 fn a_quoted_request_has_no_answer_wherever_it_is_wrapped_or_cut_off() {
     let framework = framework::shipped_framework("five-dimensions").unwrap();
     let asked = question_text::prepare_questions(&framework);
-    for (layout, language) in
-        LAYOUTS.into_iter().flat_map(|it| [(it, Locale::English), (it, Locale::German)])
-    {
-        let request = request_text(&framework, layout, language, &["S1", "S9"]);
+    for language in [Locale::English, Locale::German] {
+        let request = request_text(&framework, language, &["S1", "S9"]);
         let start = request.find("\nS1 ").unwrap();
         let ends = (start..start + 1200).filter_map(|end| request.get(start..end));
         let cut = ends.map(|it| wrap_lines(it, "> ", 1000));
@@ -227,9 +195,8 @@ fn a_mail_without_a_date_has_no_time() {
 fn sample_replies_give_the_expected_answers() {
     let framework = framework::shipped_framework("five-dimensions").unwrap();
     let asked = question_text::prepare_questions(&framework);
-    let samples: Vec<_> =
-        LAYOUTS.iter().flat_map(|it| sample_replies::sample_replies(&framework, *it)).collect();
-    assert!(samples.len() >= 80, "{}", samples.len());
+    let samples = sample_replies::sample_replies(&framework);
+    assert!(samples.len() >= 40, "{}", samples.len());
     let mut wrong = Vec::new();
     for sample in samples {
         assert!(mail::is_mail(&sample.mail), "{}", sample.name);

@@ -269,9 +269,6 @@ pub struct RequestBook {
     pub contacts: Vec<ContactNote>,
     /// The oldest first.
     pub forms: Vec<FormOutline>,
-    /// Whether there are requests in the format of another version of Muster, and no member was
-    /// asked again since.
-    pub has_unreadable: bool,
 }
 
 impl RequestBook {
@@ -284,7 +281,6 @@ impl RequestBook {
             contacts: Vec::new(),
             forms: Vec::new(),
             status_requests: Vec::new(),
-            has_unreadable: false,
         }
     }
 

@@ -118,9 +118,9 @@ impl TableImport {
             else {
                 continue;
             };
-            let sections =
-                form.map(|it| asked::find_sections(it, review, &self.framework, guest.id));
-            let section = sections.and_then(|it| Some(it.first()?.title.clone()));
+            let section =
+                form.and_then(|it| asked::find_section(it, review, &self.framework, guest.id));
+            let section = section.map(|it| it.title.clone());
             requests.people.insert(guest.name.clone(), Request { questions, section });
         }
         requests

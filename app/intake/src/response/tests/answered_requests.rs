@@ -7,7 +7,7 @@ use muster_scoring::framework::{shipped_framework, shipped_frameworks};
 use proptest::{prelude::*, sample::select};
 
 use super::{
-    LAYOUTS, Layout, request_text,
+    request_text,
     sample_replies::{INTRO, OUTLOOK_HEADER},
     summary, wrap_lines,
 };
@@ -20,8 +20,8 @@ static ASKED: LazyLock<AskedQuestions> = LazyLock::new(|| {
     question_text::prepare_questions(&shipped_framework("five-dimensions").unwrap())
 });
 
-fn request(layout: Layout, language: Locale) -> String {
-    request_text(&shipped_framework("five-dimensions").unwrap(), layout, language, &NAMES)
+fn request(language: Locale) -> String {
+    request_text(&shipped_framework("five-dimensions").unwrap(), language, &NAMES)
 }
 
 fn read(text: &str) -> String {
@@ -73,7 +73,7 @@ proptest! {
     ) {
         let mut text = header.to_owned();
         let mut expected = Vec::new();
-        for line in wrap_lines(&request(Layout::OneList, language), mark, width).lines() {
+        for line in wrap_lines(&request(language), mark, width).lines() {
             let is_asked = |name: &&str| line.starts_with(&format!("{mark}{name} ")) && line.ends_with("):");
             let Some(index) = NAMES.iter().position(is_asked) else {
                 text.extend([line, "\n"]);
@@ -96,7 +96,7 @@ proptest! {
 
 #[test]
 fn a_reason_below_an_answer_is_its_note_also_before_the_next_dimension() {
-    let request = request(Layout::OneList, Locale::English);
+    let request = request(Locale::English);
     let line = "S2 Staffing levels (last time 2):";
     let filled = request.replace(line, &format!("{line} 3\n\nWe hired two."));
     assert_eq!(read(&format!("{OUTLOOK_HEADER}{filled}")), "S2=3 (We hired two.)");
@@ -104,8 +104,7 @@ fn a_reason_below_an_answer_is_its_note_also_before_the_next_dimension() {
 
 #[test]
 fn answers_at_the_top_are_read_by_name_title_or_order() {
-    for layout in LAYOUTS {
-        let quoted = wrap_lines(&request(layout, Locale::English), "> ", 76);
+        let quoted = wrap_lines(&request(Locale::English), "> ", 76);
         for top in [
             "S1 3\nS2 not sure\nT5 2\nL3 4",
             "s1: 3\ns2: unknown\nt5: 2\nl3: 4",
@@ -113,8 +112,7 @@ fn answers_at_the_top_are_read_by_name_title_or_order() {
             "Security roles 3\nStaffing levels: I'm not sure\n- backup and restore = Partial\nSecurity funding – 4",
         ] {
             let text = format!("{top}\n\nSent from my iPhone\n\n{INTRO}{quoted}");
-            assert_eq!(read(&text), "L3=4; S1=3; S2=unknown; T5=2", "{layout:?}: {top}");
-        }
+            assert_eq!(read(&text), "L3=4; S1=3; S2=unknown; T5=2", "{top}");
     }
 }
 
@@ -156,7 +154,7 @@ fn no_title_of_any_framework_is_read_for_another_question_or_missed_in_a_sentenc
 
 #[test]
 fn a_mention_is_found_in_a_note_and_across_lines_but_not_in_the_quoted_request() {
-    let quoted = wrap_lines(&request(Layout::OneList, Locale::English), "> ", 76);
+    let quoted = wrap_lines(&request(Locale::English), "> ", 76);
     let reply = list_mentions(&format!(
         "S1 3, but t5 is worse\n\nSo is security\nfunding.\n\n{INTRO}{quoted}"
     ));

@@ -6,7 +6,7 @@ use data_encoding::BASE64;
 use muster_core::text::i18n::Locale;
 use muster_scoring::framework::Framework;
 
-use super::{Layout, request_text, wrap_lines};
+use super::{request_text, wrap_lines};
 
 /// A reply with its expected answers.
 pub(super) struct SampleReply {
@@ -151,11 +151,11 @@ impl QuotedRequest {
     }
 }
 
-/// Returns every sample, for a request in `layout`.
-pub(super) fn sample_replies(framework: &Arc<Framework>, layout: Layout) -> Vec<SampleReply> {
+/// Returns every sample.
+pub(super) fn sample_replies(framework: &Arc<Framework>) -> Vec<SampleReply> {
     let asked = ["S1", "S2", "S3"];
-    let en = QuotedRequest(request_text(framework, layout, Locale::English, &asked));
-    let de = QuotedRequest(request_text(framework, layout, Locale::German, &asked));
+    let en = QuotedRequest(request_text(framework, Locale::English, &asked));
+    let de = QuotedRequest(request_text(framework, Locale::German, &asked));
     let mut all = without_quotation();
     all.extend(encoded_and_decorated());
     all.extend(with_quotation(&en, &de));

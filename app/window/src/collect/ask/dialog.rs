@@ -81,9 +81,6 @@ impl AskDialog {
             _ if self.form.is_some() => {
                 (tr!("ask-form-title"), self.form_steps().unwrap_or(tr!("ask-form-vouches")))
             }
-            RequestMedium::Mails if self.book.has_unreadable => {
-                (tr!("ask-title"), tr!("ask-older-requests"))
-            }
             RequestMedium::Mails => (tr!("ask-title"), tr!("ask-about")),
             RequestMedium::Sheets => (tr!("ask-sheets-title"), tr!("ask-sheets-written-about")),
             RequestMedium::Thanks => {

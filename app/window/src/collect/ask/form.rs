@@ -5,7 +5,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Ui};
 use muster_base::ids::ReviewId;
-use muster_core::{collect::asked::find_sections, text::i18n::tr, use_case::Outcome};
+use muster_core::{collect::asked::find_section, text::i18n::tr, use_case::Outcome};
 use muster_intake::{
     ask::RequestsWritten,
     form::{self, WriteForm},
@@ -55,7 +55,7 @@ impl AskDialog {
             .filter_map(|it| shown.workspace.members.get(&it.member?));
         let has_all = guests.all(|it| {
             form::uses_form(&self.book, it)
-                && !find_sections(saved, shown.review, shown.framework, it.id).is_empty()
+                && find_section(saved, shown.review, shown.framework, it.id).is_some()
         });
         (saved.tool == tool && has_all).then_some(saved)
     }

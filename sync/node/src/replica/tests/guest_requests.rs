@@ -167,9 +167,9 @@ fn the_latest_opening_is_kept_and_an_empty_one_restores_the_default() {
 }
 
 #[test]
-fn requests_in_another_format_are_reported_until_a_member_is_asked_again() {
+fn an_unreadable_entry_hides_no_other_request() {
     let mut it = Asking::new();
-    assert!(!it.ask(None).has_unreadable);
+    let book = it.ask(None);
     let dossier = it.ana.state.views.dossier(it.assessment).unwrap();
     let (id, _) = dossier.sealed_requests().remove(0);
     let context = [b"muster requests v1".as_slice(), it.assessment.as_bytes()].concat();
@@ -177,9 +177,7 @@ fn requests_in_another_format_are_reported_until_a_member_is_asked_again() {
     let sealed = data_encoding::BASE64.encode(&sealed);
     let edit = DossierEdit::Requests { key: id, sealed };
     it.ana.in_transaction(|ana| ana.write_dossier(it.assessment, &[edit], NOW)).unwrap();
-    assert!(it.ana.request_book().has_unreadable);
-    let asked = AskedMember { member: it.dora, address: None, route: None, entry: Some(sent()) };
-    assert!(!it.ana.record_requests(it.review, &[asked], NOW).unwrap().has_unreadable);
+    assert_eq!(it.ana.request_book().requests(), book.requests());
 }
 
 #[test]

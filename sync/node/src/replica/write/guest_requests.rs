@@ -53,8 +53,7 @@ struct RequestBatch {
 
 /// An entry that this device could open.
 struct OpenedBatch {
-    /// `None` if another version of Muster wrote the entry in a format of its own.
-    batch: Option<RequestBatch>,
+    batch: RequestBatch,
     exposure: RequestExposure,
 }
 
@@ -94,17 +93,10 @@ impl Replica {
         let mut notes = Vec::new();
         let mut status = Vec::new();
         let mut openings = Vec::new();
-        let mut has_unreadable = false;
         let mut contacts = Vec::new();
         let mut forms = Vec::new();
         for OpenedBatch { batch, exposure } in self.opened_batches() {
-            // Unreadable entries come first. They matter until a member is asked again.
-            let Some(batch) = batch else {
-                has_unreadable = true;
-                continue;
-            };
             contacts.extend(batch.contacts);
-            has_unreadable &= contacts.is_empty();
             forms.extend(batch.form);
             openings.extend(batch.opening);
             requests.extend(batch.requests.into_iter().map(|it| SentRequest { exposure, ..it }));
@@ -122,7 +114,6 @@ impl Replica {
         status.retain(|it| is_kept(&it.sent));
         contacts.retain(|it| !self.control().erasure.erased.contains(&it.member));
         let mut book = RequestBook::new(requests).with_notes(notes).with_openings(openings);
-        book.has_unreadable = has_unreadable;
         book.status_requests = status;
         book.contacts = contacts;
         book.forms = forms;
@@ -327,14 +318,15 @@ impl Replica {
             for (id, entry) in dossier.sealed_requests() {
                 let Some(key) = self.state.keys.keyring.get(&id) else { continue };
                 let Some(content) = open_entry(key, *assessment, &entry.value) else { continue };
+                let Some(batch) = decode_exact(&content) else { continue };
                 let exposure = *exposures.entry((id, entry.device)).or_insert_with(|| {
                     let holders = self.receivers_of(id).chain([entry.device]);
                     holders.map(|it| exposure_to(control, it)).max().unwrap_or_default()
                 });
-                opened.push(OpenedBatch { batch: decode_exact(&content), exposure });
+                opened.push(OpenedBatch { batch, exposure });
             }
         }
-        opened.sort_by_key(|opened| opened.batch.as_ref().map(|it| it.sort_key));
+        opened.sort_by_key(|opened| opened.batch.sort_key);
         opened
     }
 }
