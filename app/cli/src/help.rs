@@ -70,7 +70,6 @@ const VERBS: [(&str, &str); 6] = [
     ("show", "list"),
 ];
 
-
 /// Gives `muster` its overview, which is the only help that lists the options of every command.
 pub(crate) fn with_overview(muster: Command) -> Command {
     muster.override_help(OVERVIEW).mut_args(|it| it.hide(true))

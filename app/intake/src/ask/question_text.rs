@@ -76,7 +76,6 @@ fn shortened_title(framework: &Framework, question: &Node, length: usize) -> Str
     format!("{} …", beginning.rsplit_once(' ').map_or(beginning.as_str(), |(first, _)| first))
 }
 
-
 /// Returns the names of questions in mails: the reference, or the id if several questions share a
 /// reference.
 pub(crate) fn question_names(framework: &Framework) -> BTreeMap<&NodeId, &str> {
@@ -260,7 +259,6 @@ pub(crate) fn prepare_questions_with(
     phrases.extend(titles);
     AskedQuestions::new(asked, &phrases)
 }
-
 
 /// Returns each title that a request may give `question`, once.
 fn titles_of(question: &Node, translated: &[Arc<Framework>]) -> Vec<String> {

@@ -18,7 +18,6 @@ impl<'a> RequestCodes<'a> {
         Self(personal.map(|it| (it.code(), it)).collect())
     }
 
-
     /// Returns the request whose code `text` contains, and the code as written there.
     pub(crate) fn find<'t>(&self, text: &'t str) -> Option<(&'a SentRequest, &'t str)> {
         let mut tried = Vec::new();

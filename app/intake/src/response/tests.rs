@@ -27,15 +27,9 @@ use crate::{
     response::reader,
 };
 
-
-
 /// Returns the text of a request, without greeting and code. It asks the questions `names`, or all
 /// if that is empty.
-fn request_text(
-    framework: &Arc<Framework>,
-    language: Locale,
-    names: &[&str],
-) -> String {
+fn request_text(framework: &Arc<Framework>, language: Locale, names: &[&str]) -> String {
     let framework = framework.in_language(language.code());
     let mut questions: Vec<&Node> = framework.questions();
     questions.retain(|it| names.is_empty() || names.contains(&it.reference.as_str()));

@@ -3,7 +3,6 @@
 //! A check *stands* until it is retested or withdrawn. Of the standing checks of a question, the
 //! lowest counts.
 
-
 use std::{
     cmp::Reverse,
     collections::{BTreeMap, BTreeSet},
@@ -26,7 +25,10 @@ use muster_scoring::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::{content::action::{FollowUpEntry, FollowUpKey, FollowUpValue}, legacy::checks::LegacyChecks};
+use crate::{
+    content::action::{FollowUpEntry, FollowUpKey, FollowUpValue},
+    legacy::checks::LegacyChecks,
+};
 
 /// The time of a check relative to its review, the earliest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

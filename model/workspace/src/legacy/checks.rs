@@ -9,7 +9,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{CheckId, NodeId, ReviewId};
-use muster_scoring::{answer::judgement::{Check, CarriedContent, CarriedKey, JudgementKey, JudgementValue}, framework::Framework};
+use muster_scoring::{
+    answer::judgement::{CarriedContent, CarriedKey, Check, JudgementKey, JudgementValue},
+    framework::Framework,
+};
 
 use crate::content::check::{CheckOutcome, CheckPlace, CheckRecord, CheckStage, derive_id};
 
@@ -25,7 +28,12 @@ pub(crate) struct LegacyChecks {
 }
 
 impl LegacyChecks {
-    pub(crate) fn add_setting(&mut self, review: ReviewId, key: JudgementKey, value: JudgementValue) {
+    pub(crate) fn add_setting(
+        &mut self,
+        review: ReviewId,
+        key: JudgementKey,
+        value: JudgementValue,
+    ) {
         match (key, value) {
             (JudgementKey::Check(question), JudgementValue::Check(check)) => {
                 self.add_check(CheckPlace::during(review), question, Some(check));

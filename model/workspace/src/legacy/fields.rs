@@ -19,7 +19,15 @@ use muster_scoring::answer::{
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use crate::document::{AuthoredValue, edit::TextId, known::is_fully_read, dossier::{Dossier, DossierEntries, entry::{DossierKey, from_json, read_setting}}};
+use crate::document::{
+    AuthoredValue,
+    dossier::{
+        Dossier, DossierEntries,
+        entry::{DossierKey, from_json, read_setting},
+    },
+    edit::TextId,
+    known::is_fully_read,
+};
 
 /// Most distinct concurrent values that are read for a field, and most bases for a part.
 const MAX_VERSIONS: usize = 16;

@@ -29,7 +29,18 @@ use muster_scoring::{
 };
 
 use super::{Review, Workspace};
-use crate::{content::{action::{Action, ActionPlan, ActionState, FollowUpEntry, FollowUpKey, FollowUpValue, WrittenSummary}, check::{CheckLog, CheckOutcome, LoggedCheck}, finding::{FindingEntry, FindingField, FindingRecord, FindingState, Occasion, StateChange}}, control::ReviewState, legacy};
+use crate::{
+    content::{
+        action::{
+            Action, ActionPlan, ActionState, FollowUpEntry, FollowUpKey, FollowUpValue,
+            WrittenSummary,
+        },
+        check::{CheckLog, CheckOutcome, LoggedCheck},
+        finding::{FindingEntry, FindingField, FindingRecord, FindingState, Occasion, StateChange},
+    },
+    control::ReviewState,
+    legacy,
+};
 
 pub use self::proposals::Shortfall;
 

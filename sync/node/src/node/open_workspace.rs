@@ -65,9 +65,9 @@ use super::{
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
-        legacy::implied_format,
         join_request::JoinRequest,
         keys::identity::Identity,
+        legacy::implied_format,
         receipt::Receipt,
         request_book::ContactLog,
     },

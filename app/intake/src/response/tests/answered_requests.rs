@@ -104,15 +104,15 @@ fn a_reason_below_an_answer_is_its_note_also_before_the_next_dimension() {
 
 #[test]
 fn answers_at_the_top_are_read_by_name_title_or_order() {
-        let quoted = wrap_lines(&request(Locale::English), "> ", 76);
-        for top in [
-            "S1 3\nS2 not sure\nT5 2\nL3 4",
-            "s1: 3\ns2: unknown\nt5: 2\nl3: 4",
-            "1. 4\n2. 3\n3. no idea\n4. 2",
-            "Security roles 3\nStaffing levels: I'm not sure\n- backup and restore = Partial\nSecurity funding – 4",
-        ] {
-            let text = format!("{top}\n\nSent from my iPhone\n\n{INTRO}{quoted}");
-            assert_eq!(read(&text), "L3=4; S1=3; S2=unknown; T5=2", "{top}");
+    let quoted = wrap_lines(&request(Locale::English), "> ", 76);
+    for top in [
+        "S1 3\nS2 not sure\nT5 2\nL3 4",
+        "s1: 3\ns2: unknown\nt5: 2\nl3: 4",
+        "1. 4\n2. 3\n3. no idea\n4. 2",
+        "Security roles 3\nStaffing levels: I'm not sure\n- backup and restore = Partial\nSecurity funding – 4",
+    ] {
+        let text = format!("{top}\n\nSent from my iPhone\n\n{INTRO}{quoted}");
+        assert_eq!(read(&text), "L3=4; S1=3; S2=unknown; T5=2", "{top}");
     }
 }
 

@@ -10,7 +10,10 @@ use super::{
     Dossier,
     entry::{DossierKey, from_json, read_setting},
 };
-use crate::content::{action::{FollowUpKey, FollowUpValue}, check::{CheckPlace, CheckStage, StoredChecks}};
+use crate::content::{
+    action::{FollowUpKey, FollowUpValue},
+    check::{CheckPlace, CheckStage, StoredChecks},
+};
 
 /// Beginnings of the settings that tell of checks. Others aren't parsed.
 const SETTINGS: [&str; 3] = [
@@ -68,4 +71,3 @@ impl StoredChecks {
         }
     }
 }
-

@@ -2,8 +2,19 @@
 
 use muster_scoring::answer::setting::SettingKey;
 
-use super::{Dossier, entry::{DossierKey, from_json, read_setting}};
-use crate::{content::{action::{FollowUpKey, FollowUpValue}, agreement::Agreement, last_ratings::RatingsPart}, document::known::is_fully_read, legacy::fields::{is_known_base, is_known_field}};
+use super::{
+    Dossier,
+    entry::{DossierKey, from_json, read_setting},
+};
+use crate::{
+    content::{
+        action::{FollowUpKey, FollowUpValue},
+        agreement::Agreement,
+        last_ratings::RatingsPart,
+    },
+    document::known::is_fully_read,
+    legacy::fields::{is_known_base, is_known_field},
+};
 
 impl Dossier<'_> {
     /// Returns whether this version reads `key` and all of its `text`, as far as a result may

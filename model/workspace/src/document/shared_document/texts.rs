@@ -14,7 +14,13 @@ use automerge::{
 use muster_base::ids::EditId;
 
 use super::{SharedDocument, operation_id};
-use crate::{document::{EditError, edit::{TextBase, TextEdit, TextId}}, legacy::splice::Splice};
+use crate::{
+    document::{
+        EditError,
+        edit::{TextBase, TextEdit, TextId},
+    },
+    legacy::splice::Splice,
+};
 
 /// Beginning of the keys under which Automerge holds the texts. No entry may have such a key.
 pub(super) const KEY_PREFIX: &str = "muster-text/";

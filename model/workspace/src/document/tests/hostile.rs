@@ -3,7 +3,13 @@
 //! Set `MUSTER_HOSTILE=N` to try `N` edits instead of 8,000, and `MUSTER_SEED` to try other ones.
 
 use super::*;
-use crate::{document::{edit::{EditContent, TextBase, TextEdit, TextId, lowest_start}, shared_document::{MAX_EDITS_OF_DEVICE, MERGE_WEIGHT}}, legacy::splice::Splice};
+use crate::{
+    document::{
+        edit::{EditContent, TextBase, TextEdit, TextId, lowest_start},
+        shared_document::{MAX_EDITS_OF_DEVICE, MERGE_WEIGHT},
+    },
+    legacy::splice::Splice,
+};
 
 /// Number of edits tried on one lane.
 const EDITS_PER_LANE: usize = 200;

@@ -8,7 +8,11 @@ use muster_scoring::answer::{
 use serde_json::json;
 
 use super::*;
-use crate::{content::agreement::SharedDecision, document::edit::{TextBase, TextEdit}, legacy::splice::Splice};
+use crate::{
+    content::agreement::SharedDecision,
+    document::edit::{TextBase, TextEdit},
+    legacy::splice::Splice,
+};
 
 pub(super) const REVIEW: ReviewId = ReviewId::from_bytes([5; 16]);
 const WORDING: &str = "Die Tür 🦀 ist offen. Backups are not tested.";
