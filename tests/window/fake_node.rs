@@ -560,3 +560,11 @@ pub(super) fn several_workspaces() -> NodeState {
     });
     node_state
 }
+
+/// Returns the state of a device that has only the example.
+pub(super) fn example_state(mode: NetworkMode) -> NodeState {
+    let example = workspace(1, "Example: Saltmere Ferries", &["Mara Okafor", "Jonas Weber"]);
+    let mut state = node_state(vec![(example, mode)]);
+    state.workspaces.values_mut().for_each(|it| Arc::make_mut(it).sync.is_example = true);
+    state
+}

@@ -158,8 +158,7 @@ fn a_window_of_the_demo_goes_offline_and_back_to_this_computer_only() {
         (NetworkMode::Loopback, "Go offline", NetworkMode::Off),
         (NetworkMode::Off, "Go online", NetworkMode::Loopback),
     ] {
-        let example = fake_node::workspace(1, "Example: Saltmere Ferries", &["Mara", "Jonas"]);
-        let (mut window, node) = open(fake_node::node_state(vec![(example, mode)]));
+        let (mut window, node) = open(fake_node::example_state(mode));
         assert!(!shows(&window, button));
         window.state_mut().state_mut().demo = Some(DemoWindow::Colleague);
         window.run();
@@ -170,10 +169,7 @@ fn a_window_of_the_demo_goes_offline_and_back_to_this_computer_only() {
 
 #[test]
 fn the_example_can_be_removed_without_a_loss() {
-    let people = ["Mara Okafor", "Jonas Weber"];
-    let example = fake_node::workspace(1, "Example: Saltmere Ferries", &people);
-    let mode = NetworkMode::Off;
-    let (mut window, _) = open(fake_node::node_state(vec![(example, mode)]));
+    let (mut window, _) = open(fake_node::example_state(NetworkMode::Off));
     go_to(&mut window, Screen::Home);
     press(&mut window, "More about Example: Saltmere Ferries");
     press(&mut window, "Remove Example: Saltmere Ferries from this device");

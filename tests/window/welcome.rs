@@ -160,11 +160,10 @@ fn the_example_is_created_and_opened() {
 
 #[test]
 fn an_existing_example_is_opened() {
-    let example = fake_node::workspace(4, "Example: Saltmere Ferries", &["Mara Okafor"]);
     let mode = muster_sync::format::address::NetworkMode::Off;
-    let (mut window, fake_node) = open(fake_node::node_state(vec![(example, mode)]));
+    let (mut window, fake_node) = open(fake_node::example_state(mode));
     go_to(&mut window, Screen::Welcome);
     press(&mut window, "See an example");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
-    assert_eq!(window.state().state().workspace, Some(fake_node::workspace_id(4)));
+    assert_eq!(window.state().state().workspace, Some(fake_node::workspace_id(1)));
 }

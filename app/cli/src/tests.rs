@@ -236,6 +236,9 @@ fn a_command_opens_only_the_organisations_that_it_needs() {
         ("muster framework export nis2 nis2.yaml", Nothing),
         ("muster framework show our-own", Named("Harbour")),
         ("muster framework show", Named("Harbour")),
+        ("muster config me Ana", Nothing),
+        ("muster config logo", Nothing),
+        ("muster config sync", Named("Harbour")),
         ("muster result", Named("Harbour")),
         ("muster org list", All),
     ] {

@@ -1,5 +1,6 @@
 //! The four people of the fictional company Saltmere Ferries, with their answers.
 
+pub(super) const ORGANISATION: &str = "Example: Saltmere Ferries";
 /// Title of the assessment.
 pub(super) const ASSESSMENT: &str = "Security programme";
 /// Scope of the assessment.

@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, path::Path, time::Duration};
 
 use muster_base::ids::WorkspaceId;
-use muster_core::{setup::defaults, setup::example};
+use muster_core::setup::defaults;
 use muster_model::{
     control::op::Role,
     intent::IntentContext,
@@ -17,12 +17,7 @@ use muster_sync::{
 };
 use tokio::time::{Instant, sleep};
 
-use super::{
-    DemoError,
-    answers::{default_framework, find_node},
-    content::{ASSESSMENT, DemoPerson, PEOPLE, SCOPE},
-    device::{DemoDevice, DemoNetwork, find_member},
-};
+use super::{DemoError, answers::{default_framework, find_node}, content::{ASSESSMENT, DemoPerson, PEOPLE, SCOPE, ORGANISATION}, device::{DemoDevice, DemoNetwork, find_member}};
 
 /// Longest time that a sync may take.
 const SYNC_LIMIT: Duration = Duration::from_mins(1);
@@ -40,7 +35,7 @@ impl Team {
     pub(super) async fn create(dir: &Path) -> Result<Self, DemoError> {
         let [founder, others @ ..] = &PEOPLE;
         let facilitator = DemoDevice::start(dir, founder, DemoNetwork::Loopback).await?;
-        let [name, me, device] = [example::NAME, founder.name, founder.device].map(str::to_owned);
+        let [name, me, device] = [ORGANISATION, founder.name, founder.device].map(str::to_owned);
         let created = facilitator.run(async |node| node.create_workspace(name, me, device).await);
         let workspace = created.await?.workspace;
         let title = ASSESSMENT.to_owned();
@@ -54,7 +49,11 @@ impl Team {
             join_workspace(&device, ticket).await?;
             colleagues.push(device);
         }
-        Ok(Self { workspace, facilitator, colleagues })
+        let team = Self { workspace, facilitator, colleagues };
+        for device in team.devices() {
+            device.run(async |node| node.mark_as_example(workspace).await).await?;
+        }
+        Ok(team)
     }
 
     /// Starts all devices again.

@@ -210,7 +210,7 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) {
     }
     let recovery = synced.map(|it| (it, Recovery::of(it, cx.now)));
     let offers_code = recovery.as_ref().is_some_and(|(synced, it)| it.offers_code(synced));
-    let refused = synced.and_then(|it| example::may_delete(&it.workspace).err());
+    let refused = synced.and_then(|it| example::may_delete(it).err());
     let reason = refused.map(|it| refusal::headline(&it));
     let why_not = reason.as_deref();
     let result = dialog::show(ui, tr!("home-remove-dialog"), 460.0, |ui| {

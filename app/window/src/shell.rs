@@ -22,16 +22,7 @@ pub mod unsaved;
 mod versions;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
-use muster_core::{
-    collect::{
-        delivery::{self, EmailOffer},
-        late,
-        waiting_work::WorkStatus,
-    },
-    navigation::screen::Screen,
-    setup::{example, silence::Silence},
-    text::{explain, i18n::tr, labels, unfinished},
-};
+use muster_core::{collect::{delivery::{self, EmailOffer}, late, waiting_work::WorkStatus}, navigation::screen::Screen, setup::silence::Silence, text::{explain, i18n::tr, labels, unfinished}};
 use muster_intake::ask::answers::EmailedWork;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::background::BackgroundState;
@@ -201,7 +192,7 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         panel.show(ui, |ui| demo::draw_banner(ui, cx, synced));
     } else if let Some(workspace) = cx.workspace()
         && cx.state.screen == Screen::Result
-        && example::is_example(workspace)
+        && synced.is_some_and(|it| it.sync.is_example)
     {
         panel.show(ui, |ui| {
             if feedback::notice(ui, tr!("shell-example"), Some(tr!("shell-example-remove"))) {

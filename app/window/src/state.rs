@@ -14,13 +14,7 @@ use muster_base::{
     ids::{NodeId, ReviewId, WorkspaceId},
     time::Timestamp,
 };
-use muster_core::{
-    navigation::{self, screen::Screen},
-    next_step::{self, Situation},
-    setup::{example, library},
-    text::i18n::{Locale, SystemLocale},
-    use_case::undo::UndoHistory,
-};
+use muster_core::{navigation::{self, screen::Screen}, next_step::{self, Situation}, setup::library, text::i18n::{Locale, SystemLocale}, use_case::undo::UndoHistory};
 use muster_demo::{Colleagues, DemoWindow};
 use muster_model::snapshot::{Review, Workspace};
 use muster_report::profile::ProfileText;
@@ -280,7 +274,7 @@ impl WindowState {
         if let (Some(only), None) = (all.next(), all.next()) {
             self.open(*only);
             let situation = self.situation(node_state, now);
-            let real = situation.filter(|it| !example::is_example(&it.synced.workspace));
+            let real = situation.filter(|it| !it.synced.sync.is_example);
             if real.is_some_and(next_step::starts_on_home) {
                 self.go(Screen::Home);
             }

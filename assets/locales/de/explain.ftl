@@ -485,3 +485,6 @@ explain-refusal-invitee-removed = die Einladung endete, als die Person entfernt 
 explain-refusal-invitation-outdated = die Einladung galt für einen Durchgang, der abgeschlossen ist
 explain-new-computer = auf einem Computer, den { $by } am { $day } aufgenommen hat
 explain-mark-new = { $by } hat den Computer „{ $device }“ am { $day } für { $name } aufgenommen
+explain-late-own-waiting = Zählt in „{ $review }“ noch nicht: { $what }. { $remedy }
+explain-late-mark-waiting = zählt noch nicht
+explain-late-mark-lost = zu spät, zählt nicht

@@ -487,3 +487,6 @@ explain-refusal-invitee-removed = the invitation ended when its holder was remov
 explain-refusal-invitation-outdated = the invitation was for a review that is finished
 explain-new-computer = on a computer that { $by } added on { $day }
 explain-mark-new = { $by } added the computer “{ $device }” for { $name } on { $day }
+explain-late-own-waiting = Not counted yet in “{ $review }”: { $what }. { $remedy }
+explain-late-mark-waiting = not counted yet
+explain-late-mark-lost = too late to count

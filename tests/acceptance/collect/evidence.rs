@@ -251,7 +251,7 @@ fn after_the_reveal_added_evidence_is_marked_as_late_and_removed_evidence_still_
     for device in [ana, ben] {
         let listing = device.ok(&["discuss", QUESTION]);
         assert!(listing.contains("stands\n    Evidence: list of December"), "{listing}");
-        assert!(listing.contains("too late to count\n    Evidence: https:"), "{listing}");
+        assert!(listing.contains("not counted yet\n    Evidence: https:"), "{listing}");
     }
 }
 

@@ -90,6 +90,16 @@ enum Key {
 }
 
 impl Args {
+    /// Returns whether the command needs only this device's settings, and no organisation's data.
+    pub(super) fn is_about_device(&self) -> bool {
+        self.key.is_some_and(|key| match key {
+            Key::Sync | Key::Relay | Key::OldRelay => false,
+            // Their new values are checked against the organisations.
+            Key::Background | Key::Frameworks => self.value.is_none(),
+            Key::Proxy | Key::Me | Key::Email | Key::PreparedBy | Key::Logo | Key::Template => true,
+        })
+    }
+
     /// Returns whether the command changes a setting that other devices follow.
     pub(super) fn sets_switch(&self) -> bool {
         matches!(self.key, Some(Key::Sync | Key::OldRelay)) && self.value.is_some()

@@ -114,9 +114,9 @@ async fn print_answers(
         let at = local_time::format_minute(entry.written.at);
         let kind = if entry.is_agreed { "Agreed answer, recorded by " } else { "" };
         let mark = match (entry.counts, entry.is_late) {
-            (true, _) => "  stands",
-            (false, true) => "  too late to count",
-            (false, false) => "",
+            (true, _) => "  stands".to_owned(),
+            (false, true) => format!("  {}", entry.late_mark),
+            (false, false) => String::new(),
         };
         out.line(format!("  {at}  {kind}{}: {}{mark}", written.author, written.text))?;
         out.lines(

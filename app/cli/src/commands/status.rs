@@ -1,15 +1,6 @@
 //! `muster status`.
 
-use muster_core::{
-    collect::{
-        delivery::describe_refusal,
-        late::offer_late_answers,
-        status::{RespondentStatus, ReviewStatus},
-    },
-    people::{assignment::LeftOut, members, team},
-    setup::recovery::Recovery,
-    text::{explain, labels},
-};
+use muster_core::{collect::{delivery::describe_refusal, late::{offer_late_answers, mark as late_mark}, status::{RespondentStatus, ReviewStatus}}, people::{assignment::LeftOut, members, team}, setup::recovery::Recovery, text::{explain, labels}};
 use muster_model::{
     control::{ReviewState, op::Secrecy},
     rights::Permission,
@@ -96,7 +87,7 @@ fn print_review(
     }
     out.line(format!("{} · {}: {}\n", workspace.name, review.title, facts.join(", ")))?;
     let mut rows = vec![["member", "answered", "ready", "questions", ""].map(str::to_owned).into()];
-    rows.extend(status.people.iter().map(person_row));
+    rows.extend(status.people.iter().map(|it| person_row(context, it)));
     out.table(&rows)?;
     out.line("")?;
     if !status.invited.is_empty() {
@@ -112,7 +103,7 @@ fn print_review(
     out.lines(review.next.map(labels::describe_next_review))
 }
 
-fn person_row(person: &RespondentStatus<'_>) -> Vec<String> {
+fn person_row(context: &ReviewContext, person: &RespondentStatus<'_>) -> Vec<String> {
     let progress = match (person.answered, person.assigned) {
         (None, assigned) => format!("? of {assigned}"),
         (Some(answered), 0) => answered.to_string(),
@@ -138,10 +129,9 @@ fn person_row(person: &RespondentStatus<'_>) -> Vec<String> {
         ));
     }
     if !person.late.is_empty() {
-        remarks.push(format!(
-            "{} changed too late to count",
-            labels::count(person.late.len(), "answer", "answers")
-        ));
+        let answers = labels::count(person.late.len(), "late answer", "late answers");
+        let mark = late_mark(context.workspace(), &context.review, person.member);
+        remarks.push(format!("{answers}: {mark}"));
     }
     vec![person.name.clone(), progress, ready, person.part.clone(), remarks.join("; ")]
 }

@@ -16,10 +16,7 @@ use muster_scoring::{
 use serde::Serialize;
 
 use super::late::offer_late_answers;
-use crate::{
-    people::marked_devices,
-    text::{i18n::tr, labels},
-};
+use crate::{people::marked_devices, text::{i18n::tr, labels}, collect::late};
 
 /// One respondent's answer to a question.
 #[derive(Debug, Serialize)]
@@ -62,6 +59,9 @@ pub struct HistoryEntry<'a> {
     pub is_agreed: bool,
     pub counts: bool,
     pub is_late: bool,
+    /// Marks it if it is late.
+    #[serde(skip)]
+    pub late_mark: &'static str,
 }
 
 /// A question in a review.
@@ -111,6 +111,7 @@ impl<'a> AskedQuestion<'a> {
                 is_agreed: false,
                 counts: it.counts,
                 is_late: it.is_late,
+                late_mark: late::mark(self.workspace, self.review, *member),
             }));
         }
         for past in &history.agreed {
@@ -132,6 +133,7 @@ impl<'a> AskedQuestion<'a> {
                 is_agreed: true,
                 counts: past.status == AgreementStatus::Current,
                 is_late: past.status == AgreementStatus::Late,
+                late_mark: tr!("explain-late-mark-lost"),
             });
         }
         entries

@@ -22,10 +22,7 @@ use muster_sync::{
 };
 use muster_system::background::BackgroundState;
 
-use crate::{
-    setup::{example, folder, silence::Silence, updates},
-    text::{advice, day::format_day_of, i18n::tr, labels},
-};
+use crate::{setup::{folder, silence::Silence, updates}, text::{advice, day::format_day_of, i18n::tr, labels}};
 
 /// Description of where answers or changes are, with the file that would take them further.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -420,7 +417,7 @@ pub fn describe_unsent_request(synced: &SyncedWorkspace, review: &Review) -> Opt
     let SyncedWorkspace { workspace, sync } = synced;
     let is_asking =
         workspace.sign_off(review.id).is_some_and(|it| it.waiting_members().next().is_some());
-    if !is_asking || !workspace.is_facilitating() || example::is_example(workspace) {
+    if !is_asking || !workspace.is_facilitating() || sync.is_example {
         return None;
     }
     let has_folder = folder::shared_folder(sync).is_some_and(|it| it.problem.is_none());

@@ -162,18 +162,26 @@ pub fn describe_new_late(before: &Workspace, current: &Workspace) -> Vec<String>
         let names = names.join(", ");
         let what =
             if rest > 0 { tr!("results-more-places", places = names, n = rest) } else { names };
-        sentences.push(tr!("explain-late-own", review = &review.title, what = what));
-        let remedy = current.me.and_then(|me| describe_remedy(current, review, me));
-        if let (Some(sentence), Some(remedy)) = (sentences.last_mut(), remedy) {
-            sentence.push(' ');
-            sentence.push_str(&remedy);
-        }
+        let title = &review.title;
+        sentences.push(match current.me.and_then(|me| describe_remedy(current, review, me)) {
+            Some(it) => tr!("explain-late-own-waiting", review = title, what = what, remedy = it),
+            None => tr!("explain-late-own", review = title, what = what),
+        });
     }
     sentences.extend(new_late_submissions(before, current));
     let exceeded_before = explain::describe_exceeded_invitations(before);
     let exceeded = explain::describe_exceeded_invitations(current).into_iter();
     sentences.extend(exceeded.filter(|it| !exceeded_before.contains(it)));
     sentences
+}
+
+/// Returns the words that mark a late answer of `member`: it is too late only if nothing can make it
+/// count.
+pub fn mark(workspace: &Workspace, review: &Review, member: MemberId) -> &'static str {
+    match workspace.late_remedy(review, member) {
+        Some(_) => tr!("explain-late-mark-waiting"),
+        None => tr!("explain-late-mark-lost"),
+    }
 }
 
 /// Says how the late answers of `member` can still count; `None` if there are none, or they can't.

@@ -122,7 +122,7 @@ pub struct RespondentStatus<'a> {
     pub has_unsent: bool,
     /// Number of questions with two answers.
     pub conflicts: usize,
-    /// Questions that were answered too late to count.
+    /// Questions that were answered after collecting had ended.
     pub late: &'a BTreeSet<NodeId>,
     pub alarm: Option<&'static str>,
     /// Set in words while their request to join waits.

@@ -1,28 +1,10 @@
 //! The example company. Its people and dates are invented, so it needs no backup, and nothing is
-//! sent to anyone.
+//! sent to anyone. `SyncState::is_example` records which workspace it is.
 
-use muster_model::{
-    control::op::RenameTarget,
-    rights::{Permission, refusal::Refusal},
-    snapshot::Workspace,
-};
+use muster_model::rights::refusal::Refusal;
+use muster_sync::node::state::SyncedWorkspace;
 
-// Not translated: it identifies the example.
-/// Name of the example's workspace.
-pub const NAME: &str = "Example: Saltmere Ferries";
-
-/// Returns whether `workspace` is the example.
-pub fn is_example(workspace: &Workspace) -> bool {
-    workspace.name == NAME
-}
-
-/// Checks that `workspace` may be deleted from this device. The example always may.
-pub fn may_delete(workspace: &Workspace) -> Result<(), Refusal> {
-    if is_example(workspace) { Ok(()) } else { workspace.may_delete_copy() }
-}
-
-/// Returns whether a new name is offered for `workspace`. With another name, the example would
-/// count as real.
-pub fn may_rename(workspace: &Workspace) -> bool {
-    !is_example(workspace) && workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok()
+/// Checks that a workspace may be deleted from this device. The example always may.
+pub fn may_delete(synced: &SyncedWorkspace) -> Result<(), Refusal> {
+    if synced.sync.is_example { Ok(()) } else { synced.workspace.may_delete_copy() }
 }

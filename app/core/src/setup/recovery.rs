@@ -16,7 +16,6 @@ use muster_sync::{
 };
 use serde::Serialize;
 
-use super::example;
 use crate::text::{day::format_day_of, i18n::tr};
 
 /// Time without a report after which a device may be dead.
@@ -113,7 +112,7 @@ impl Recovery {
     /// has a copy that may never open without it.
     pub fn offers_code(&self, synced: &SyncedWorkspace) -> bool {
         let has_copies = !synced.sync.folders.is_empty() || !synced.sync.peers.is_empty();
-        self.is_code_only_here && has_copies && !example::is_example(&synced.workspace)
+        self.is_code_only_here && has_copies && !synced.sync.is_example
     }
 
     /// Names what a removal from this device destroys whatever copies there are: the recovery code
@@ -126,7 +125,7 @@ impl Recovery {
 
     /// Says what remains if the workspace is removed from this device.
     pub fn describe_copy(&self, synced: &SyncedWorkspace) -> String {
-        if example::is_example(&synced.workspace) {
+        if synced.sync.is_example {
             return tr!("home-lost-example").to_owned();
         }
         let SyncedWorkspace { workspace, sync } = synced;

@@ -16,16 +16,7 @@ use muster_system::{
     keychain::KeychainError,
 };
 
-use crate::{
-    setup::{
-        example,
-        recovery::{self, Recovery},
-    },
-    text::{
-        advice::{self, Advice, folder::code_beside_data},
-        i18n::tr,
-    },
-};
+use crate::{setup::recovery::{self, Recovery}, text::{advice::{self, Advice, folder::code_beside_data}, i18n::tr}};
 
 /// Number of answers that are worth a backup by themselves: about an hour of work, far more than a
 /// first quick check.
@@ -206,7 +197,7 @@ impl<'a> WorkspaceSafety<'a> {
         location: &'a DataLocation,
         now: Timestamp,
     ) -> Option<Self> {
-        let is_real = !example::is_example(&synced.workspace);
+        let is_real = !synced.sync.is_example;
         is_real.then_some(Self { synced, location, now })
     }
 

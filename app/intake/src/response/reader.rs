@@ -26,9 +26,7 @@ use muster_scoring::{answer::AnswerRoute, framework::Framework};
 use muster_sync::format::request_book::{RequestBook, SentRequest};
 use muster_system::{input_files, local_time};
 
-pub(crate) use self::files::without_apple_frame;
-#[cfg(any(test, feature = "fuzzing"))]
-pub(crate) use self::typed::parse_shown_text;
+pub(crate) use self::{files::without_apple_frame, typed::parse_shown_text};
 use super::{
     ReceivedAnswer, ReceivedResponse, ResponseContext, UnreadLine, UnreadReason,
     budget::ReadingBudget,

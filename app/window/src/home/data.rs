@@ -3,13 +3,9 @@
 use std::path::PathBuf;
 
 use muster_base::ids::WorkspaceId;
-use muster_core::{
-    plan::dates::{DatedItem, calendar_dates},
-    setup::example,
-    text::i18n::tr,
-};
+use muster_core::{plan::dates::{DatedItem, calendar_dates}, text::i18n::tr};
 use muster_model::snapshot::Workspace;
-use muster_sync::node::state::{NodeState, UnopenedWorkspace};
+use muster_sync::node::state::{NodeState, UnopenedWorkspace, SyncedWorkspace};
 use muster_system::local_time;
 
 use crate::page::PageContext;
@@ -27,7 +23,7 @@ impl Agenda {
     /// Collects the agenda.
     pub fn new<D>(cx: &PageContext<'_, D>) -> Self {
         let all = cx.node_state.workspaces.values();
-        let workspaces = all.map(|it| it.workspace.as_ref()).filter(|it| needs_attention(cx, it));
+        let workspaces = all.filter(|it| needs_attention(cx, it)).map(|it| it.workspace.as_ref());
         let items = calendar_dates(workspaces, local_time::local_day(cx.now));
         let (closed, dates): (Vec<_>, Vec<_>) = items.into_iter().partition(|it| it.is_closed);
         Self { dates, closed }
@@ -45,12 +41,12 @@ impl Agenda {
     }
 }
 
-/// Returns whether the steps and dates of `workspace` count. The example's do only while it is
+/// Returns whether the steps and dates of a workspace count. The example's do only while it is
 /// shown, or alone on this device.
-pub(super) fn needs_attention<D>(cx: &PageContext<'_, D>, workspace: &Workspace) -> bool {
-    !example::is_example(workspace)
+pub(super) fn needs_attention<D>(cx: &PageContext<'_, D>, synced: &SyncedWorkspace) -> bool {
+    !synced.sync.is_example
         || cx.node_state.workspaces.len() == 1
-        || cx.state.workspace == Some(workspace.id)
+        || cx.state.workspace == Some(synced.workspace.id)
 }
 
 /// The workspaces that aren't open.

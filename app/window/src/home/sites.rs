@@ -1,14 +1,8 @@
 //! The table on Home with a row for each organisation or site.
 
 use egui::{Role, Ui};
-use muster_core::{
-    collect::delivery::{self, EmailOffer},
-    plan::dates::join_parts,
-    result::overview::SiteSummary,
-    setup::example,
-    text::i18n::tr,
-};
-use muster_model::control::op::RenameTarget;
+use muster_core::{collect::delivery::{self, EmailOffer}, plan::dates::join_parts, result::overview::SiteSummary, text::i18n::tr};
+use muster_model::{control::op::RenameTarget, rights::Permission};
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
 
@@ -171,7 +165,7 @@ fn draw_menu(
     let name = tr!("home-more", name = site);
     let button = Button::icon_only(icon::ELLIPSIS, &name).why_not(cx.state.read_only.as_deref());
     popup::show(&button.ui(ui), |ui| {
-        if example::may_rename(workspace)
+        if workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok()
             && picker::list_entry(ui, false, &tr!("correct-workspace-name", name = &workspace.name))
                 .clicked()
         {

@@ -26,7 +26,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) -> bool {
     let mut cards = Vec::new();
     for (id, synced) in all {
         let has_moved = all.values().any(|it| synced.workspace.is_continued_in(&it.workspace));
-        if data::needs_attention(cx, &synced.workspace) && !has_moved {
+        if data::needs_attention(cx, synced) && !has_moved {
             let situation = Situation { synced, background: cx.state.background, now: cx.now };
             let memo = cx.page_state.steps.entry(*id).or_default();
             cards.extend(

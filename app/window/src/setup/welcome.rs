@@ -4,16 +4,7 @@ use std::{path::PathBuf, time::Duration};
 
 use egui::{Event, Label, RichText, Ui};
 use muster_base::{ids::WorkspaceId, names::is_same_name};
-use muster_core::{
-    navigation::screen::Screen,
-    setup::{
-        create::{CreateWorkspace, FirstReview},
-        example,
-        restore::RestoreSummary,
-    },
-    text::{i18n::tr, labels::capitalize, versions},
-    use_case::{Outcome, StepReport},
-};
+use muster_core::{navigation::screen::Screen, setup::{create::{CreateWorkspace, FirstReview}, restore::RestoreSummary}, text::{i18n::tr, labels::capitalize, versions}, use_case::{Outcome, StepReport}};
 use muster_demo::CreateExample;
 
 use super::{PageState, join::is_ticket, restore};
@@ -142,7 +133,7 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     ui.add_space(theme::L);
     form::begin(ui, "welcome");
     if cx.node_state.workspaces.values().any(|it| {
-        !example::is_example(&it.workspace)
+        !it.sync.is_example
             && Some(it.workspace.id) != cx.page_state.welcome.created
     }) {
         let label = tr!("continue-name");
@@ -221,9 +212,8 @@ fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
 
 /// Opens the example workspace, and creates it if there is none.
 fn open_example(cx: &mut PageContext<'_, PageState>) {
-    let mut workspaces = cx.node_state.workspaces.values().map(|it| &it.workspace);
-    if let Some(existing) = workspaces.find(|it| example::is_example(it)) {
-        return cx.push_effect(Effect::Open(existing.id));
+    if let Some(existing) = cx.node_state.workspaces.values().find(|it| it.sync.is_example) {
+        return cx.push_effect(Effect::Open(existing.workspace.id));
     }
     let steps = StepReport::default();
     cx.page_state.welcome.example_progress = steps.clone();

@@ -271,6 +271,11 @@ impl NodeHandle {
         .await
     }
 
+    /// Records on this device that the demo made `workspace`.
+    pub async fn mark_as_example(&self, workspace: WorkspaceId) -> Result<(), CommandError> {
+        self.run_in(workspace, OpenWorkspace::mark_as_example).await
+    }
+
     /// Returns the recovery code if this device still keeps it.
     pub async fn kept_recovery_code(
         &self,

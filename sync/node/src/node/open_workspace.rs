@@ -95,6 +95,8 @@ const LAST_SEEN: &str = "seen";
 const INTRODUCTION: &str = "introduction";
 /// Last address of this device.
 const OWN_ADDRESS: &str = "address";
+/// `true` in a workspace that the demo made.
+const EXAMPLE: &str = "example";
 
 const GOSSIP_INTERVAL: Duration = Duration::from_mins(1);
 /// Time between two saves of when devices were last seen.
@@ -129,6 +131,7 @@ pub(super) struct OpenWorkspace {
     /// Time since which the network waits to follow a changed switch.
     switched_at: Option<Duration>,
     settings: LocalSettings,
+    is_example: bool,
     relay_move: relay_move::KnownMove,
     pub(super) network: Option<NetworkState>,
     links: BTreeMap<LinkId, PeerLink>,
@@ -195,6 +198,7 @@ impl OpenWorkspace {
         let addresses: Vec<DeviceAddress> = local_values::read_value(&mut replica, ADDRESSES)?;
         let removed_by: Vec<[u8; 32]> = local_values::read_value(&mut replica, REMOVED_BY)?;
         let introduction = local_values::read_value(&mut replica, INTRODUCTION)?;
+        let is_example = local_values::read_value(&mut replica, EXAMPLE)?;
         let workspace = Arc::new(replica.snapshot_with_drafts());
         let contact_log = Arc::new(replica.contact_log());
         let files = WorkspaceFiles::open(FileStore::new(dir.files_path()))?;
@@ -210,6 +214,7 @@ impl OpenWorkspace {
             requested_mode: None,
             switched_at: None,
             settings: LocalSettings::default(),
+            is_example,
             relay_move: relay_move::KnownMove::default(),
             network: None,
             links: BTreeMap::new(),
@@ -424,6 +429,13 @@ impl OpenWorkspace {
             || self.disconnects.values().any(|reason| *reason == DisconnectReason::Removed)
     }
 
+    pub(super) fn mark_as_example(&mut self) -> Result<(), CommandError> {
+        local_values::write_value(&mut self.replica, EXAMPLE, &true)?;
+        self.is_example = true;
+        self.has_changed = true;
+        Ok(())
+    }
+
     /// Reads the local values about consent, folders, peers and exports, which another process may
     /// change.
     fn read_shared_values(&mut self) -> Result<(), CommandError> {
@@ -520,6 +532,7 @@ impl OpenWorkspace {
         let health = self.network.as_ref().map_or_default(|it| it.net.health());
         let folders = self.folder_statuses();
         let sync = SyncState {
+            is_example: self.is_example,
             deliveries: self.deliveries(&peers, &folders),
             waiting_work: self.waiting_work(&peers, &folders),
             safety: self.precautions.to_state(&self.replica, self.devices_with_everything(&peers)),

@@ -249,6 +249,8 @@ pub enum SyncQuestion {
 /// of errors.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SyncState {
+    /// Whether the demo made this workspace.
+    pub is_example: bool,
     pub switches: SyncSwitches,
     /// Set until the admission of this device arrives.
     pub joining: Option<JoinStatus>,

@@ -1,6 +1,6 @@
 //! Prints a question and the respondent's answer.
 
-use muster_core::{brief, text::labels};
+use muster_core::{brief, text::labels, collect::late::mark as late_mark};
 use muster_model::editions::QuestionChange;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
@@ -152,7 +152,7 @@ fn describe_missing_answer(context: &ReviewContext) -> String {
     }
 }
 
-/// Prints a note if the answer came too late to count, with the answer that counts.
+/// Prints a note if the answer is late, with the answer that counts.
 fn note_late_answer(
     context: &ReviewContext,
     question: &Node,
@@ -165,6 +165,7 @@ fn note_late_answer(
         || "no answer".to_owned(),
         |it| labels::describe_full_answer(&context.framework, Some(question), it),
     );
-    out.line(format!("This came too late to count. What counts: {counted}"))?;
+    let mark = late_mark(context.workspace(), &context.review, lane.member);
+    out.line(format!("This is {mark}. What counts: {counted}"))?;
     late::late_advice(context, lane.member).map_or(Ok(()), |it| out.line(it))
 }

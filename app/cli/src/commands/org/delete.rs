@@ -48,7 +48,7 @@ pub(super) async fn run(
     let synced = session.find_workspace(Some(name))?;
     let workspace = synced.workspace.id;
     find::check_full_name("organisation", name, &synced.workspace.name, &workspace.short())?;
-    example::may_delete(&synced.workspace)?;
+    example::may_delete(&synced)?;
     // The folders aren't written at the end of this command.
     let synced = safety::finish_backup(session, synced).await;
     let recovery = Recovery::of(&synced, clock::now());
