@@ -310,7 +310,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
     ("sync/node/src", &["format", "store", "replica", "transport", "node"]),
     ("sync/node/src/format", &[
-        "encoding", "legacy", "randomness", "keys", "crypto_provider", "envelope", "attachment", "index", "receipt",
+        "encoding", "randomness", "keys", "crypto_provider", "envelope", "attachment", "index", "receipt",
         "relay", "address", "direct_sync", "ticket", "join_request", "bundle", "request_book",
     ]),
     ("sync/node/src/transport", &["engine", "attachments", "folder", "net"]),
@@ -337,10 +337,15 @@ fn modules_depend_downwards_only() {
             let file = path.strip_prefix(&format!("{folder}/"));
             let Some(file) = file.filter(|it| *it != "lib.rs") else { continue };
             let own = file.split(['/', '.']).next().unwrap();
+            // It fills today's types of several layers, and they call it.
+            if own == "legacy" {
+                continue;
+            }
             modules.insert(own);
             let allowed = layers.split_inclusive(|it| *it == own).next().unwrap();
             for name in names_from(&parent, text, file.split('/').count()) {
-                if !allowed.contains(&name) && !is_from_other_package(&code, folder, name) {
+                let is_allowed = name == "legacy" || allowed.contains(&name);
+                if !is_allowed && !is_from_other_package(&code, folder, name) {
                     problems.push(format!("{path} uses {name}"));
                 }
             }
@@ -474,17 +479,50 @@ fn front_ends_neither_reach_hidden_answers_nor_decide_what_is_hidden() {
     assert!(problems.is_empty(), "use `snapshot::visible` instead:\n{}", problems.join("\n"));
 }
 
+/// What the front ends may not do, the code that would do it, and the files that are excepted.
+const FRONT_END_RULES: &[(&str, &[&str], &[&str])] = &[
+    ("reaches past `AppNode`", &["NodeHandle", "open_node", "node::start"], &[]),
+    (
+        "starts a node",
+        &["start_on_demand", "start_in_background"],
+        &["app/cli/src/session.rs", "app/window/src/bridge.rs"],
+    ),
+    (
+        "writes without its runner",
+        &["node.save", "node.work", "node().save", "node().work", "AppNode::save", "AppNode::work"],
+        &["app/cli/src/session/use_case.rs", "app/window/src/bridge/requests.rs"],
+    ),
+    ("implements a use case", &["UseCase for", "EditCase for", "Intent for"], &[]),
+    ("builds edits", &["Edit::", "GuestEdit::", "Changeset", "IntentContext"], &[]),
+];
+
 #[test]
-fn front_ends_build_no_edit_except_to_undo() {
-    let undo = ["app/window/src/state/undo", "app/window/src/app/undo"];
+fn front_ends_change_data_only_by_running_use_cases() {
     let mut problems = Vec::new();
-    for (path, code) in product_code("app/").iter().filter(|(path, _)| !is_in(path, &undo)) {
-        let names = ["Edit::", "GuestEdit::", "Changeset::unchecked"];
-        problems.extend(
-            names.iter().filter(|it| mentions(code, it)).map(|it| format!("{path} names {it}")),
-        );
+    for (path, code) in [product_code("app/cli/"), product_code("app/window/")].concat() {
+        // The formatter may have broken a chain of calls.
+        let code = code.split_whitespace().collect::<Vec<_>>().join(" ").replace(" .", ".");
+        for (fault, names, _) in FRONT_END_RULES.iter().filter(|it| !it.2.contains(&&*path)) {
+            let found = names.iter().filter(|it| mentions(&code, it));
+            problems.extend(found.map(|it| format!("{path} {fault}: {it}")));
+        }
     }
-    assert!(problems.is_empty(), "use an intent instead:\n{}", problems.join("\n"));
+    assert!(problems.is_empty(), "write a use case in app/core:\n{}", problems.join("\n"));
+}
+
+/// Only undo builds edits above the model, and only a label tells the stored states apart.
+#[test]
+fn the_application_uses_intents_and_phases() {
+    let rules = [
+        (["Edit::", "Changeset::unchecked"].as_slice(), "app/core/src/use_case/undo"),
+        (&["ReviewState::"], "app/core/src/text/labels/reviews"),
+    ];
+    let mut problems = Vec::new();
+    for (path, code) in product_code("app/") {
+        let names = rules.iter().filter(|(_, place)| !is_in(&path, &[place])).flat_map(|it| it.0);
+        problems.extend(names.filter(|it| mentions(&code, it)).map(|it| format!("{path}: {it}")));
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]

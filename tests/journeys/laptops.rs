@@ -17,6 +17,7 @@ use std::{
 
 use muster_base::ids::DeviceId;
 use muster_core::use_case::commands::Dial;
+use muster_model::snapshot::Phase;
 use muster_sync::{
     format::address::NetworkMode,
     node::{
@@ -186,7 +187,7 @@ fn wait_until(expected: &str, mut condition: impl FnMut() -> bool) {
 /// takes a moment longer.
 fn is_up_to_date(one: &SyncedWorkspace, other: DeviceId) -> bool {
     let Some(peer) = one.sync.peers.get(&other) else { return false };
-    let finished = one.workspace.current_review().filter(|it| !it.can_be_amended());
+    let finished = one.workspace.current_review().filter(|it| it.phase() == Phase::Finished);
     peer.has_everything
         && finished.is_none_or(|it| peer.fingerprints.get(&it.id) == Some(&it.fingerprint))
 }

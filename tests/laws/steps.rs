@@ -40,7 +40,7 @@ use muster_model::{
         SubmitAnswers,
     },
     rights::Permission,
-    snapshot::{Review, Workspace, visible::Visible},
+    snapshot::{Review, ReviewKind, Workspace, visible::Visible},
 };
 use muster_scoring::{
     answer::{Answer, AnswerRoute, AnswerValue, judgement::Decision},
@@ -483,7 +483,7 @@ impl Team {
                         let review = review_of(&workspace).unwrap();
                         assert!(
                             workspace.covering_signature(review).is_some()
-                                || workspace.is_first_estimate(review)
+                                || workspace.kind_of(review) == ReviewKind::Estimate
                         );
                         return;
                     }

@@ -24,7 +24,7 @@ use muster_core::{
 use muster_model::{
     review::RecordAnswers,
     rights::Permission,
-    snapshot::{LaneAccess, Review, Workspace, visible::Seal},
+    snapshot::{LaneAccess, Phase, Review, Workspace, visible::Seal},
 };
 use muster_scoring::{
     answer::{Answer, AnswerRoute},
@@ -146,7 +146,7 @@ impl ReviewContext {
                 self.review.title,
                 local_time::local_day(ended)
             )
-        } else if self.review.is_being_corrected() {
+        } else if self.review.phase() == Phase::Correcting {
             format!("Saved in version {}", self.review.version())
         } else {
             "Saved and counted".to_owned()

@@ -6,9 +6,9 @@ pub mod help;
 pub mod screen;
 
 use muster_model::{
-    control::{ReviewState, op::Secrecy},
+    control::op::Secrecy,
     rights::Permission,
-    snapshot::{Review, Workspace, progress::Progress},
+    snapshot::{Phase, Review, Workspace, progress::Progress},
 };
 
 use self::screen::Screen;
@@ -43,13 +43,13 @@ pub fn offered_pages(workspace: &Workspace, review: Option<&Review>) -> &'static
         let leads = UserPart::of(workspace) != UserPart::TakesPart;
         return if leads { &[Screen::NewReview] } else { &[Screen::Answer] };
     };
-    let is_hidden = review.state == ReviewState::Open && review.secrecy != Secrecy::Open;
+    let is_hidden = review.phase() == Phase::Collecting && review.secrecy != Secrecy::Open;
     match UserPart::of(workspace) {
         UserPart::Leads => {
             &[Screen::Collect, Screen::Discuss, Screen::Result, Screen::Plan, Screen::Answer]
         }
         UserPart::TakesPart if is_hidden || workspace.is_provisional => &[Screen::Answer],
-        UserPart::TakesPart if review.state == ReviewState::Revealed => {
+        UserPart::TakesPart if matches!(review.phase(), Phase::Deciding | Phase::Correcting) => {
             &[Screen::Answer, Screen::Discuss, Screen::Result, Screen::Plan]
         }
         UserPart::Alone if review.disagreements.iter().any(|it| it.is_exclusion) => {
@@ -63,7 +63,7 @@ pub fn offered_pages(workspace: &Workspace, review: Option<&Review>) -> &'static
 /// count until it is finished.
 pub fn is_awaited(workspace: &Workspace, review: &Review) -> bool {
     UserPart::of(workspace) == UserPart::TakesPart
-        && review.can_be_amended()
+        && review.phase() != Phase::Finished
         && workspace.may(Permission::Answer(review.id, None)).is_ok()
         && workspace.me.is_some_and(|me| workspace.awaited_members(review).contains(&me))
 }
@@ -71,7 +71,7 @@ pub fn is_awaited(workspace: &Workspace, review: &Review) -> bool {
 /// Returns the page on which the user can give a question of `review` its rating; `None` if there
 /// is none.
 pub fn rating_page(workspace: &Workspace, review: &Review) -> Option<Screen> {
-    let is_collecting = review.state == ReviewState::Open || workspace.is_alone();
+    let is_collecting = review.phase() == Phase::Collecting || workspace.is_alone();
     if is_collecting && workspace.may(Permission::Answer(review.id, None)).is_ok() {
         return Some(Screen::Answer);
     }

@@ -27,12 +27,11 @@ use muster_model::{
         action::{Action, ActionAssignee},
         finding::FindingState,
     },
-    control::ReviewState,
     intent::{Intent as _, IntentContext, usual_due_date},
     people::Invitee,
     review::MergeReviews,
     rights::Permission,
-    snapshot::{Review, Workspace, signing, visible::Reading},
+    snapshot::{Phase, Review, ReviewKind, Workspace, signing, visible::Reading},
 };
 use muster_scoring::{answer::AnswerRoute, framework::Framework};
 use muster_sync::node::state::SyncedWorkspace;
@@ -365,9 +364,9 @@ impl Site<'_> {
         }
         let roll =
             Roll::new(self.situation.synced, self.review, self.framework, self.situation.now);
-        match self.review.state {
-            ReviewState::Open => self.while_collecting(&roll),
-            ReviewState::Revealed => {
+        match self.review.phase() {
+            Phase::Collecting => self.while_collecting(&roll),
+            Phase::Deciding | Phase::Correcting => {
                 // A new guest is asked, and so is one to whom Discuss may have passed a question.
                 // Once all is decided, those who were never written to are given up on.
                 let is_undecided = discussion::count_undecided(self.workspace, self.review) > 0;
@@ -384,7 +383,7 @@ impl Site<'_> {
                     self.while_deciding()
                 }
             }
-            ReviewState::Closed => self.after_finishing(),
+            Phase::Finished => self.after_finishing(),
         }
     }
 
@@ -481,7 +480,7 @@ impl Site<'_> {
     fn find_rating(&self, missing: &[UnratedQuestion]) -> Option<NextStep> {
         let deciding = missing.iter().find(|it| it.decides_tier);
         let unrated =
-            deciding.or(missing.first().filter(|_| self.review.state != ReviewState::Open))?;
+            deciding.or(missing.first().filter(|_| self.review.phase() != Phase::Collecting))?;
         let page = navigation::rating_page(self.workspace, self.review)?;
         Some(NextStep::Rate {
             question: unrated.question.clone(),
@@ -580,9 +579,9 @@ impl Site<'_> {
             return NextStep::WaitForOthers(None);
         }
         let missing = missing_ratings(workspace, review);
-        let undecided = match review.state {
-            ReviewState::Revealed => discussion::count_undecided(workspace, review),
-            ReviewState::Open | ReviewState::Closed => 0,
+        let undecided = match review.phase() {
+            Phase::Deciding | Phase::Correcting => discussion::count_undecided(workspace, review),
+            Phase::Collecting | Phase::Finished => 0,
         };
         // Discuss begins with what is unrated, so a single question is named only if it decides the
         // tier, or was passed over.
@@ -599,10 +598,10 @@ impl Site<'_> {
             return NextStep::AddPeople;
         }
         if self.may(Permission::CloseReview(review.id)) {
-            let lacks_owners = !review.is_being_corrected()
+            let lacks_owners = review.phase() != Phase::Correcting
                 && self.lacks_owners(&PlanView::new(workspace, review, self.today), |_| true);
             if lacks_owners { NextStep::GiveOwners } else { NextStep::Finish }
-        } else if workspace.is_first_estimate(review) {
+        } else if workspace.kind_of(review) == ReviewKind::Estimate {
             NextStep::Share
         } else {
             NextStep::WaitForOthers(None)
@@ -690,7 +689,7 @@ impl Site<'_> {
         let Self { workspace, review, .. } = *self;
         let mut waiting =
             workspace.sign_off(review.id).into_iter().flat_map(signing::SignOff::waiting_members);
-        !review.can_be_amended()
+        review.phase() == Phase::Finished
             && waiting.any(|it| workspace.me == Some(it))
             && self.may(Permission::SignOff(review.id))
     }
@@ -701,7 +700,7 @@ impl Site<'_> {
         let Situation { synced, background, now } = self.situation;
         let is_awaited = navigation::is_awaited(workspace, review);
         let own = navigation::own_progress(workspace, review);
-        let is_open = review.state == ReviewState::Open;
+        let is_open = review.phase() == Phase::Collecting;
         if is_awaited && own.unanswered() > 0 {
             return NextStep::Answer;
         }

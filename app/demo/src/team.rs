@@ -17,7 +17,12 @@ use muster_sync::{
 };
 use tokio::time::{Instant, sleep};
 
-use super::{DemoError, answers::{default_framework, find_node}, content::{ASSESSMENT, DemoPerson, PEOPLE, SCOPE, ORGANISATION}, device::{DemoDevice, DemoNetwork, find_member}};
+use super::{
+    DemoError,
+    answers::{default_framework, find_node},
+    content::{ASSESSMENT, DemoPerson, ORGANISATION, PEOPLE, SCOPE},
+    device::{DemoDevice, DemoNetwork, find_member},
+};
 
 /// Longest time that a sync may take.
 const SYNC_LIMIT: Duration = Duration::from_mins(1);

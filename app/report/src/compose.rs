@@ -14,7 +14,7 @@ mod sites;
 mod slides;
 mod work;
 
-use muster_model::control::ReviewState;
+use muster_model::snapshot::{Phase, ReviewKind};
 
 pub(super) use self::{
     chapters::describe_level, people::people_table, settings::recorded_method_facts,
@@ -97,9 +97,9 @@ fn status_notice(facts: &ReportFacts) -> Option<String> {
         tr!("reports-draft", why = lower_first(&sign_off.headline))
     } else if let Some(name) = &facts.review.copied_from {
         tr!("continue-mark", name = name)
-    } else if facts.review.is_first_estimate {
+    } else if facts.review.kind == ReviewKind::Estimate {
         tr!("reports-first-estimate").to_owned()
-    } else if facts.review.state == ReviewState::Closed {
+    } else if facts.review.phase == Phase::Finished {
         tr!("reports-draft-unsigned").to_owned()
     } else {
         tr!("reports-draft-open").to_owned()

@@ -25,11 +25,7 @@ use muster_core::{
     },
     text::{i18n::tr, labels},
 };
-use muster_model::{
-    content::action::{Routine, offered_routines},
-    control::{ReviewState, op::Secrecy},
-    snapshot::{Review, Workspace},
-};
+use muster_model::{content::action::{Routine, offered_routines}, control::{ReviewState, op::Secrecy}, snapshot::{Review, ReviewKind, Workspace, Phase}};
 use muster_scoring::{answer::judgement::JudgementKey, framework::Framework};
 use muster_system::local_time;
 use serde::Serialize;
@@ -132,9 +128,10 @@ pub(super) struct ReviewFacts {
     /// Whether only whole groups were rated, so that no question has an answer.
     #[serde(skip)]
     pub(super) rates_groups: bool,
-    /// Whether it is a first estimate, which is never finished.
     #[serde(skip)]
-    pub(super) is_first_estimate: bool,
+    pub(super) kind: ReviewKind,
+    #[serde(skip)]
+    pub(super) phase: Phase,
     /// Name of the workspace from which the review was copied.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) copied_from: Option<String>,
@@ -253,7 +250,8 @@ pub(super) fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFact
         sealed: review.sealed,
         imported: review.is_imported(),
         rates_groups: review.rates_groups(),
-        is_first_estimate: workspace.is_first_estimate(review),
+        kind: workspace.kind_of(review),
+        phase: review.phase(),
         copied_from: review.origin().map(|it| it.workspace.clone()),
         origin: remarks::describe_origin(workspace, review),
         replaced_fingerprint: replaced_fingerprint(workspace, review).unwrap_or_default(),

@@ -15,11 +15,10 @@ use muster_core::{
     use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
 };
 use muster_model::{
-    control::ReviewState,
     intent::{Intent as _, IntentContext},
     plan::RecordUpdate,
     rights::Permission,
-    snapshot::{Review, Workspace, reports::ReportVersion},
+    snapshot::{Phase, Review, Workspace, reports::ReportVersion},
 };
 use muster_scoring::framework::Framework;
 use muster_sync::node::{NodeHandle, clock, command::CommandError, state::Handouts};
@@ -159,7 +158,7 @@ impl UseCase for ShareReport {
         if self.review.shareable().is_err()
             && (is_record || seen.rated_review(&self.review).is_none())
         {
-            let headline = if self.review.state == ReviewState::Closed {
+            let headline = if self.review.phase() == Phase::Finished {
                 tr!("report-note-secret")
             } else {
                 tr!("report-note-blind")
@@ -214,7 +213,7 @@ impl UseCase for ShareReport {
             unrecorded =
                 recorded.err().map(|it| labels::lower_first(&advice::on_command(&it).headline));
         }
-        if !self.review.can_be_amended() {
+        if self.review.phase() == Phase::Finished {
             let shared =
                 Handouts { shared_reviews: [self.review.id].into(), ..Handouts::default() };
             // The page is saved. If this fails, as in a read-only workspace, Muster only goes on

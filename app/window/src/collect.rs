@@ -26,7 +26,10 @@ use muster_core::{
     setup::silence::Silence,
     text::{day::format_near_day, i18n::tr, refusal},
 };
-use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
+use muster_model::{
+    rights::Permission,
+    snapshot::{Phase, ReviewKind, Workspace},
+};
 use muster_scoring::answer::AnswerRoute;
 use muster_sync::{
     format::{request_book::RequestBook, ticket::verification_words},
@@ -176,7 +179,7 @@ pub fn ui(
         if !is_long {
             draw_reply_hint(ui, cx, &page, &mut chosen);
         }
-        if page.has_colleagues && review.state != ReviewState::Closed {
+        if page.has_colleagues && review.phase() != Phase::Finished {
             invite::way::draw_unreachable(ui, synced);
         }
     });
@@ -198,7 +201,7 @@ fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &Collect
     let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now: cx.now };
     text::optional(ui, text::muted, &page.unassigned);
     let mut wanted = vec![Remedy::Correct, Remedy::DiscardCorrection];
-    if review.state == ReviewState::Closed && synced.workspace.is_alone() {
+    if review.phase() == Phase::Finished && synced.workspace.is_alone() {
         // The user came here to assess with others, whom a finished review can't ask.
         wanted.push(Remedy::AskOthers);
     }
@@ -208,8 +211,8 @@ fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &Collect
     }
     // An estimate isn't signed. Adding people continues it, and the notice above the table does for
     // a team.
-    if review.state == ReviewState::Open
-        && !synced.workspace.is_first_estimate(review)
+    if review.phase() == Phase::Collecting
+        && synced.workspace.kind_of(review) != ReviewKind::Estimate
         && let Err(refused) = synced.workspace.may(Permission::CloseReview(review.id))
     {
         text::muted(ui, &format!("{}.", refusal::headline(&refused)));

@@ -33,6 +33,7 @@ use muster_core::{
 use muster_model::{
     content::action::{ActionEntry, ActionOrigin},
     rights::Permission,
+    snapshot::Phase,
 };
 use muster_system::local_time;
 
@@ -273,7 +274,7 @@ fn draw_head_buttons(ui: &mut Ui, rows: &mut Rows<'_, '_>) {
         rows.cx.route(Route::Share);
     }
     if *step == NextStep::GiveOwners
-        && rows.shown.review.can_be_amended()
+        && rows.shown.review.phase() != Phase::Finished
         && Button::secondary(tr!("results-finish-review")).ignores_enter().ui(ui).clicked()
     {
         rows.cx.route(Route::Step(NextStep::Finish));

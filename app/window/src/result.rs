@@ -29,7 +29,7 @@ use muster_core::{
     },
     text::{i18n::tr, labels},
 };
-use muster_model::{control::ReviewState, snapshot::visible::Reading};
+use muster_model::snapshot::{Phase, visible::Reading};
 use muster_system::local_time;
 
 use crate::{
@@ -102,7 +102,8 @@ impl ResultPage {
         let brief = Brief::current(workspace, review)?;
         // A new review begins with the decisions of the previous one. By themselves they are no
         // result.
-        let is_new = review.state == ReviewState::Open && workspace.review_before(review).is_some();
+        let is_new =
+            review.phase() == Phase::Collecting && workspace.review_before(review).is_some();
         let has_answers = review.is_imported()
             || !review.respondents().is_empty()
             || (brief.calculation.coverage.answered > 0 && !is_new);

@@ -22,7 +22,16 @@ pub mod unsaved;
 mod versions;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
-use muster_core::{collect::{delivery::{self, EmailOffer}, late, waiting_work::WorkStatus}, navigation::screen::Screen, setup::silence::Silence, text::{explain, i18n::tr, labels, unfinished}};
+use muster_core::{
+    collect::{
+        delivery::{self, EmailOffer},
+        late,
+        waiting_work::WorkStatus,
+    },
+    navigation::screen::Screen,
+    setup::silence::Silence,
+    text::{explain, i18n::tr, labels, unfinished},
+};
 use muster_intake::ask::answers::EmailedWork;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::background::BackgroundState;

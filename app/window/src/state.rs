@@ -14,7 +14,13 @@ use muster_base::{
     ids::{NodeId, ReviewId, WorkspaceId},
     time::Timestamp,
 };
-use muster_core::{navigation::{self, screen::Screen}, next_step::{self, Situation}, setup::library, text::i18n::{Locale, SystemLocale}, use_case::undo::UndoHistory};
+use muster_core::{
+    navigation::{self, screen::Screen},
+    next_step::{self, Situation},
+    setup::library,
+    text::i18n::{Locale, SystemLocale},
+    use_case::undo::UndoHistory,
+};
 use muster_demo::{Colleagues, DemoWindow};
 use muster_model::snapshot::{Review, Workspace};
 use muster_report::profile::ProfileText;

@@ -2,7 +2,7 @@
 
 details-said = Eigene Antworten
 details-agreed = Vereinbarte Antworten
-details-late = Zu spät, zählt nicht · { $when } · { $from }
+details-late = { $mark } · { $when } · { $from }
 details-counts = Zählt · { $when } · { $from }
 details-nothing = Noch nichts.
 details-no-effect = { $when } · ohne Wirkung: { $why }

@@ -33,11 +33,12 @@ pub use self::names::checked_name;
 use self::refusal::Refusal;
 use crate::{
     control::{
-        ReviewState,
         fold::{DisputeState, RejectReason},
         op::{RenameTarget, Role},
     },
-    snapshot::{Review, Workspace, conflict::ConflictSubject, warning::DeviceExit},
+    snapshot::{
+        Phase, Review, ReviewKind, Workspace, conflict::ConflictSubject, warning::DeviceExit,
+    },
 };
 
 /// Something that a member may want to do. Front ends ask for it before they offer a control or
@@ -230,7 +231,7 @@ impl Workspace {
             Permission::Ask(review) => {
                 at_least(Role::Facilitator)?;
                 // After the reveal, replies count once they are accepted as late.
-                if self.review(review)?.state == ReviewState::Open {
+                if self.review(review)?.phase() == Phase::Collecting {
                     Ok(())
                 } else {
                     self.check_amendable(review)
@@ -284,7 +285,11 @@ impl Workspace {
     }
 
     fn check_signable(&self, id: ReviewId) -> Result<(), Refusal> {
-        if self.is_first_estimate(self.review(id)?) { Err(Refusal::EstimateToSign) } else { Ok(()) }
+        if self.kind_of(self.review(id)?) == ReviewKind::Estimate {
+            Err(Refusal::EstimateToSign)
+        } else {
+            Ok(())
+        }
     }
 
     /// Checks that the user is a member who has been accepted.
@@ -323,6 +328,6 @@ impl Workspace {
     /// Looks up a review that isn't closed.
     pub(crate) fn unclosed_review(&self, id: ReviewId) -> Result<&Review, Refusal> {
         let review = self.review(id)?;
-        if review.state == ReviewState::Closed { Err(Refusal::ReviewClosed) } else { Ok(review) }
+        if review.phase() == Phase::Finished { Err(Refusal::ReviewClosed) } else { Ok(review) }
     }
 }

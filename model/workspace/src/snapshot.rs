@@ -26,6 +26,7 @@ pub mod marked_devices;
 pub mod naming;
 pub mod news;
 pub mod participation;
+mod phase;
 pub mod progress;
 pub mod rating;
 pub mod reports;
@@ -62,6 +63,7 @@ use muster_scoring::{
 };
 use serde::{Deserialize, Serialize};
 
+pub use self::phase::{Phase, ReviewKind};
 use self::{
     compatibility::Compatibility,
     decisions::PastAgreement,
@@ -229,7 +231,7 @@ impl Workspace {
 
     /// Returns the review opened last that is not closed, else the last one.
     pub fn current_review(&self) -> Option<&Arc<Review>> {
-        self.reviews.values().max_by_key(|it| (it.state != ReviewState::Closed, it.ordinal, it.id))
+        self.reviews.values().max_by_key(|it| (it.phase() != Phase::Finished, it.ordinal, it.id))
     }
 
     /// Returns the reviews that a user may mean without naming one: the one opened last in each
@@ -238,7 +240,7 @@ impl Workspace {
     /// A *series* is the assessments with the same title and scope that use versions of the same
     /// framework. Closed reviews are considered only if all reviews are closed.
     pub fn current_reviews(&self) -> Vec<&Arc<Review>> {
-        let is_running = |it: &Review| it.state != ReviewState::Closed;
+        let is_running = |it: &Review| it.phase() != Phase::Finished;
         let is_any_running = self.reviews.values().any(|it| is_running(it));
         let mut latest: BTreeMap<AssessmentId, &Arc<Review>> = BTreeMap::new();
         for review in self.reviews.values().filter(|it| !is_any_running || is_running(it)) {
@@ -381,11 +383,6 @@ impl Review {
     /// Returns whether this is an old, finished review whose content hasn't been needed yet.
     pub fn is_unread(&self) -> bool {
         !self.content.is_loaded()
-    }
-
-    /// Returns whether the answers come from a table of another tool.
-    pub fn is_imported(&self) -> bool {
-        self.date.is_some_and(|it| it.imported)
     }
 
     /// Returns whether the result comes from imported scores for whole groups, so that no question

@@ -1,6 +1,7 @@
 //! The findings, checks and actions that 0.3.0 copied from review to review are in the one list,
 //! once each.
 
+use muster_model::snapshot::Phase;
 use muster_system::local_time::today;
 use serde_json::{Value, json};
 
@@ -33,7 +34,7 @@ pub(super) fn describe_list(device: &Device) -> Vec<String> {
 /// Finishes the running review, and so many further ones in its edition that those of 0.3.0 are
 /// unread.
 fn move_on(device: &Device) {
-    if device.review().can_be_amended() {
+    if device.review().phase() != Phase::Finished {
         offline(device, &["review", "finish", "--yes"]);
     }
     let last = device.review().id;

@@ -5,7 +5,7 @@ mod series;
 
 use std::fs;
 
-use muster_model::content::finding::FindingEntry;
+use muster_model::{content::finding::FindingEntry, snapshot::Phase};
 use muster_scoring::answer::judgement::JudgementKey;
 use serde_json::Value;
 use tempfile::TempDir;
@@ -337,7 +337,7 @@ fn an_unrated_essential_is_named_and_holds_up_the_signature() {
     assert_eq!(brief(&ana)["headline"], "No tier yet: Backup and restore needs a rating");
     let finishing = ana.run(&["review", "finish"]);
     assert_says(&finishing.err, &["There is no tier without a rating for"]);
-    assert!(ana.review().can_be_amended());
+    assert!(ana.review().phase() != Phase::Finished);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The signed report, and its updates. `tests/system/signed-reports.py` lets months pass between them.
 
-use muster_model::{review::FinishReview, rights::refusal::Refusal};
+use muster_model::{review::FinishReview, rights::refusal::Refusal, snapshot::Phase};
 use muster_sync::node::command::CommandError;
 use serde_json::json;
 use tempfile::TempDir;
@@ -118,5 +118,5 @@ fn a_plan_that_has_changed_since_the_user_saw_it_is_not_signed() {
     let workspace = ana.snapshot().workspace.id;
     let committed = ana.with_node(async |node| node.commit(workspace, finish).await);
     assert!(matches!(committed, Err(CommandError::Refused(Refusal::PlanMoved))), "{committed:?}");
-    assert!(ana.review().can_be_amended());
+    assert!(ana.review().phase() != Phase::Finished);
 }

@@ -9,6 +9,7 @@ use muster_model::{
     findings::{CheckRelation, RecordCheck, WithdrawCheck},
     plan::SetFindingState,
     rights::refusal::Refusal,
+    snapshot::Phase,
 };
 use muster_report::ReportOptions;
 
@@ -159,9 +160,9 @@ impl Team {
                 standing.iter().filter(|it| it.question == *question).map(|it| it.level).min();
             let lowest = lowest.map(|it| &self.levels[question][it]);
             assert_eq!(log.lowest(question).map(|it| &it.check.level), lowest, "law 3");
-            let counted = review
-                .check_of(question)
-                .filter(|_| review.can_be_amended() && !review.is_being_corrected());
+            let counted = review.check_of(question).filter(|_| {
+                review.phase() != Phase::Finished && review.phase() != Phase::Correcting
+            });
             assert!(counted.is_none_or(|it| Some(&it.level) == lowest), "law 3: {counted:?}");
         }
 

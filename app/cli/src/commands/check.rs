@@ -16,8 +16,8 @@ use muster_model::{
         check::{CheckLog, CheckState, LoggedCheck},
         finding::FindingState,
     },
-    control::ReviewState,
     findings::{CheckRelation, RecordCheck, WithdrawCheck},
+    snapshot::Phase,
 };
 use muster_scoring::{answer::judgement::CheckMethod, framework::Node};
 use muster_system::local_time;
@@ -97,7 +97,7 @@ pub(super) async fn run(
         session.apply(&Vec::from_iter(withdrawal), UserConsent::Missing).await?;
     } else if let Some(check) = stored.to_intent(&args)? {
         session.apply(&check, UserConsent::Missing).await?;
-        if !context.review.can_be_amended() {
+        if context.review.phase() == Phase::Finished {
             out.line(tr!("agree-check-next-review"))?;
         }
     }
@@ -264,7 +264,7 @@ fn print_checks(
             }
         }
     }
-    let is_wanted = only.is_none() && review.state != ReviewState::Closed;
+    let is_wanted = only.is_none() && review.phase() != Phase::Finished;
     let suggested = if is_wanted { review.suggested_checks(framework) } else { Vec::new() };
     if !suggested.is_empty() {
         out.line(format!("\n{}", tr!("agree-checks-suggested")))?;

@@ -15,7 +15,7 @@ use muster_core::{
     },
     text::labels,
 };
-use muster_model::{control::ReviewState, rights::Permission};
+use muster_model::{control::ReviewState, rights::Permission, snapshot::Phase};
 use muster_system::local_time;
 use serde::Serialize;
 
@@ -141,7 +141,9 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
     };
     text::print_screen(&context, &output, out)?;
     // Afterwards, a tick would turn the signed report into an update.
-    if workspace.may(Permission::CloseReview(review.id)).is_ok() && review.can_be_amended() {
+    if workspace.may(Permission::CloseReview(review.id)).is_ok()
+        && review.phase() != Phase::Finished
+    {
         describe_recovered(&context.plan_view()).into_iter().try_for_each(|it| out.note(it))?;
     }
     if args.explain {

@@ -1,10 +1,19 @@
 //! `muster status`.
 
-use muster_core::{collect::{delivery::describe_refusal, late::{offer_late_answers, mark as late_mark}, status::{RespondentStatus, ReviewStatus}}, people::{assignment::LeftOut, members, team}, setup::recovery::Recovery, text::{explain, labels}};
+use muster_core::{
+    collect::{
+        delivery::describe_refusal,
+        late::{mark as late_mark, offer_late_answers},
+        status::{RespondentStatus, ReviewStatus},
+    },
+    people::{assignment::LeftOut, members, team},
+    setup::recovery::Recovery,
+    text::{explain, labels},
+};
 use muster_model::{
-    control::{ReviewState, op::Secrecy},
+    control::op::Secrecy,
     rights::Permission,
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 use muster_sync::node::clock;
 use muster_system::local_time;
@@ -79,7 +88,7 @@ fn print_review(
 ) -> Result<(), Failure> {
     let review = &status.review;
     let mut facts = vec![labels::review_state(review.state).to_owned()];
-    if review.state == ReviewState::Open {
+    if review.phase() == Phase::Collecting {
         facts.extend(
             (review.secrecy == Secrecy::Blind).then(|| "answers hidden for now".to_owned()),
         );
@@ -167,7 +176,7 @@ fn print_remarks(
     }
     out.lines(notes::same_titles(workspace))?;
     out.lines(LeftOut::of(framework, review).iter().map(LeftOut::describe))?;
-    if review.state == ReviewState::Open && workspace.may(Permission::Assign(review.id)).is_ok() {
+    if review.phase() == Phase::Collecting && workspace.may(Permission::Assign(review.id)).is_ok() {
         out.lines(notes::describe_unassigned(workspace, framework, review))?;
         // The answers that the user is waiting for may lie there.
         out.lines(describe_folder_question(&context.synced))?;

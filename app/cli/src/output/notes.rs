@@ -10,10 +10,7 @@ use muster_core::{
     people::{assignment, waiting},
     text::labels,
 };
-use muster_model::{
-    control::ReviewState,
-    snapshot::{Review, Workspace, participation::AnswerCount},
-};
+use muster_model::snapshot::{Phase, Review, Workspace, participation::AnswerCount};
 use muster_scoring::framework::Framework;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_sync::node::state::{NodeEvent, NodeState};
@@ -37,7 +34,7 @@ pub(crate) fn unassigned(workspace: &Workspace, review: &Review) -> Option<Strin
 /// members open one concurrently.
 pub(crate) fn same_titles(workspace: &Workspace) -> Vec<String> {
     let mut ids: BTreeMap<_, Vec<String>> = BTreeMap::new();
-    for review in workspace.reviews.values().filter(|it| it.state != ReviewState::Closed) {
+    for review in workspace.reviews.values().filter(|it| it.phase() != Phase::Finished) {
         let site = workspace.assessments.get(&review.assessment).map(|it| (&it.title, &it.scope));
         ids.entry((site, review.title.to_lowercase())).or_default().push(review.id.short());
     }

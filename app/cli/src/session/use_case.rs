@@ -8,9 +8,8 @@ use muster_core::{
 };
 use muster_model::{
     content::edit::Edit,
-    control::ReviewState,
     intent::{Caution, Intent},
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 use muster_sync::node::{clock, command::Committed, state::NodeState};
 
@@ -156,7 +155,7 @@ impl CliSession {
         let workspace = &node_state.workspaces.get(&workspace)?.workspace;
         let has_several_assessments = workspace.latest_assessments().len() > 1;
         if let Some(review) = edit.changed_review() {
-            let open = workspace.reviews.values().filter(|it| it.state != ReviewState::Closed);
+            let open = workspace.reviews.values().filter(|it| it.phase() != Phase::Finished);
             let is_ambiguous = has_several_assessments || open.count() > 1;
             let review = workspace.reviews.get(&review).filter(|_| is_ambiguous);
             return review.map(|it| labels::review_title(workspace, it));

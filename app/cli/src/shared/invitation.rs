@@ -7,9 +7,9 @@ use muster_base::ids::NodeId;
 use muster_core::{people::join, text::i18n::tr};
 use muster_intake::mail::unpack::UnpackedFiles;
 use muster_model::{
-    control::{ReviewState, op::Role},
+    control::op::Role,
     rights::refusal::Refusal,
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 use muster_sync::format::ticket::Ticket;
 
@@ -55,7 +55,9 @@ pub(crate) fn find_dimensions(
     }
     let mut frameworks = workspace.open_frameworks();
     // Guests can still be asked after collecting.
-    let late = workspace.current_review().filter(|it| it.state == ReviewState::Revealed);
+    let late = workspace
+        .current_review()
+        .filter(|it| matches!(it.phase(), Phase::Deciding | Phase::Correcting));
     frameworks.extend(late.and_then(|it| workspace.framework_of(it)).map(AsRef::as_ref));
     if frameworks.is_empty() {
         return Err(Refusal::NoOpenReview.into());

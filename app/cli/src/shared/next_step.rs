@@ -15,7 +15,8 @@ use muster_core::{
     text::labels,
 };
 use muster_model::{
-    control::ReviewState, rights::Permission, snapshot::progress::required_questions,
+    rights::Permission,
+    snapshot::{Phase, ReviewKind, progress::required_questions},
 };
 use muster_sync::{format::address::NetworkMode, node::clock};
 use muster_system::local_time;
@@ -143,7 +144,7 @@ fn has_late_guest_without_questions(context: &ReviewContext) -> bool {
     let assignments = &context.review.assignments;
     let mut guests =
         context.workspace().members.values().filter(|it| it.guest && it.removed.is_none());
-    context.review.state == ReviewState::Revealed
+    matches!(context.review.phase(), Phase::Deciding | Phase::Correcting)
         && !assignments.is_empty()
         && guests.any(|it| !assignments.contains_key(&it.id))
 }
@@ -214,7 +215,7 @@ fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Optio
         }
         NextStep::Sign if has_seen_result => run("review sign", "adds your signature"),
         NextStep::Share if *last == LastStep::Reported => {
-            workspace.is_first_estimate(&context.review).then(|| {
+            (workspace.kind_of(&context.review) == ReviewKind::Estimate).then(|| {
                 run(
                     "review edit --questions all",
                     "continues with all questions; the answers so far stay",
@@ -228,12 +229,14 @@ fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Optio
         NextStep::Finish | NextStep::Sign | NextStep::Share | NextStep::ViewResult => {
             run("result", "shows the result")
         }
-        NextStep::GiveOwners if context.review.can_be_amended() && *last == LastStep::Discussed => {
+        NextStep::GiveOwners
+            if context.review.phase() != Phase::Finished && *last == LastStep::Discussed =>
+        {
             run("result", "shows the result")
         }
         NextStep::GiveOwners => run(
             "action add TITLE --finding NUMBER --owner NAME",
-            if context.review.can_be_amended() {
+            if context.review.phase() != Phase::Finished {
                 "gives an owner to one of `muster finding list`; `muster review finish` signs the plan as it is"
             } else {
                 "gives a finding an owner; `muster report FILE.pdf` writes the board summary without"
@@ -252,7 +255,7 @@ fn name_decision(context: &ReviewContext, step: &NextStep, last: &LastStep) -> O
     let name =
         |question: &NodeId| Some(quote(&labels::short_name(context.framework.node(question)?)));
     if let NextStep::Rate { question, .. } = step {
-        let is_alone = context.review.state == ReviewState::Open;
+        let is_alone = context.review.phase() == Phase::Collecting;
         let command = if is_alone { "answer" } else { "agree" };
         if is_alone || *last == LastStep::Discussed {
             let command = format!("{command} {} LEVEL", name(question)?);

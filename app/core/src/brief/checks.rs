@@ -8,7 +8,7 @@ use muster_base::{
 };
 use muster_model::{
     content::check::{CheckLog, CheckPlace, CheckState, LoggedCheck},
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 use muster_scoring::{
     answer::{
@@ -148,7 +148,7 @@ pub fn method_label(method: CheckMethod) -> &'static str {
 /// Returns the checks to list with `review`: all of today's, or those that it ended with once a
 /// later review has begun.
 pub fn listed_checks(workspace: &Workspace, review: &Review) -> Arc<CheckLog> {
-    if !review.can_be_amended() && workspace.review_after(review).is_some() {
+    if review.phase() == Phase::Finished && workspace.review_after(review).is_some() {
         return Arc::clone(&review.earlier.log);
     }
     workspace.check_log(workspace.place_for_check(review).0)

@@ -1,9 +1,6 @@
 //! The headline of a brief and its change, shortened for the cells of a table.
 
-use muster_model::{
-    control::ReviewState,
-    snapshot::{Review, Workspace},
-};
+use muster_model::snapshot::{Phase, Review, Workspace};
 use serde::Serialize;
 
 use super::{Brief, ScoredReview, Statement, Trend, headline, recalculation};
@@ -78,7 +75,7 @@ impl ShortRating {
 pub fn settled_tier<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&'a str> {
     let now = ScoredReview::new(workspace, review.shareable().ok()?)?;
     let tier = now.outcome.tier.as_ref()?;
-    let is_settled = review.state != ReviewState::Open && !review.sealed;
+    let is_settled = review.phase() != Phase::Collecting && !review.sealed;
     (is_settled && now.framework.has_tier_headline() && headline::has_result(now))
         .then_some(&tier.name)
 }

@@ -5,9 +5,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    control::ReviewState,
     editions::QuestionChange,
-    snapshot::{QuestionHistory, Review, Workspace, decisions::AgreementStatus},
+    snapshot::{Phase, QuestionHistory, Review, Workspace, decisions::AgreementStatus},
 };
 use muster_scoring::{
     answer::{Answer, AnswerVersion},
@@ -16,7 +15,11 @@ use muster_scoring::{
 use serde::Serialize;
 
 use super::late::offer_late_answers;
-use crate::{people::marked_devices, text::{i18n::tr, labels}, collect::late};
+use crate::{
+    collect::late,
+    people::marked_devices,
+    text::{i18n::tr, labels},
+};
 
 /// One respondent's answer to a question.
 #[derive(Debug, Serialize)]
@@ -92,7 +95,7 @@ impl<'a> AskedQuestion<'a> {
             missed.and_then(|(_, it)| it.answers.into_iter().find(|(id, _)| id == question)?.1);
         AnswerView {
             question,
-            conflict: values.len() > 1 && self.review.state == ReviewState::Open,
+            conflict: values.len() > 1 && self.review.phase() == Phase::Collecting,
             values,
             note: lane.and_then(|it| it.notes.get(question)),
             last_time: match missed {

@@ -1,6 +1,6 @@
 //! The rules by which the background process goes on, and by which it has a fault.
 
-use muster_model::control::ReviewState;
+use muster_model::snapshot::Phase;
 use muster_sync::{
     format::address::NetworkMode,
     node::state::{NodeState, Route, SyncState, SyncedWorkspace},
@@ -22,7 +22,7 @@ fn is_awaited(synced: &SyncedWorkspace) -> bool {
     let SyncedWorkspace { workspace, sync } = synced;
     let mut deliveries =
         sync.deliveries.values().chain(sync.waiting_work.iter().map(|it| &it.delivery));
-    workspace.reviews.values().any(|it| it.state != ReviewState::Closed)
+    workspace.reviews.values().any(|it| it.phase() != Phase::Finished)
         || sync.joining.is_some()
         || deliveries.any(|it| has_not_left(it.stage))
 }

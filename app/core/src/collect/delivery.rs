@@ -6,9 +6,9 @@ use muster_base::{
     time::{DAY_MS, Timestamp},
 };
 use muster_model::{
-    control::{Member, ReviewState},
+    control::Member,
     rights::Permission,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 use muster_sync::{
     format::address::NetworkMode,
@@ -22,7 +22,10 @@ use muster_sync::{
 };
 use muster_system::background::BackgroundState;
 
-use crate::{setup::{folder, silence::Silence, updates}, text::{advice, day::format_day_of, i18n::tr, labels}};
+use crate::{
+    setup::{folder, silence::Silence, updates},
+    text::{advice, day::format_day_of, i18n::tr, labels},
+};
 
 /// Description of where answers or changes are, with the file that would take them further.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -378,7 +381,7 @@ fn lacks_folder(synced: &SyncedWorkspace) -> bool {
 /// Says what becomes of answers in the shared folder. Before its admission, a device can't tell
 /// whether they are late.
 fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) -> String {
-    if workspace.is_provisional || review.state != ReviewState::Open {
+    if workspace.is_provisional || review.phase() != Phase::Collecting {
         tr!("delivery-in-folder-late", name = facilitator)
     } else if let n @ 1.. = count_remaining(workspace, review) {
         format!("{}.", tr!("answer-missing", n = n))
@@ -400,7 +403,7 @@ pub fn count_remaining(workspace: &Workspace, review: &Review) -> usize {
 /// Says what is left to do after `facilitator` has received the answers. Questions may have been
 /// added since Send.
 fn describe_remainder(workspace: &Workspace, review: &Review, facilitator: &str) -> String {
-    if review.state != ReviewState::Open {
+    if review.phase() != Phase::Collecting {
         return tr!("delivery-delivered-late", name = facilitator);
     }
     match count_remaining(workspace, review) {
@@ -494,11 +497,11 @@ pub fn received_answers(workspace: &Workspace, device: DeviceId) -> ReceivedAnsw
     let invite =
         workspace.invites.values().find(|it| it.joined.iter().any(|(id, _)| *id == device));
     let may_take_them = |review: &Review| {
-        review.state != ReviewState::Closed && invite.is_none_or(|it| it.expires > review.opened)
+        review.phase() != Phase::Finished && invite.is_none_or(|it| it.expires > review.opened)
     };
     match submitted.max_by_key(|(review, _)| review.ordinal) {
         Some((review, _)) if review.late_submissions.contains(&member) => ReceivedAnswers::Late,
-        Some((review, lane)) if review.state == ReviewState::Open || lane.late.is_empty() => {
+        Some((review, lane)) if review.phase() == Phase::Collecting || lane.late.is_empty() => {
             ReceivedAnswers::Counted
         }
         None if workspace.reviews.values().any(|it| may_take_them(it)) => ReceivedAnswers::Unread,

@@ -10,10 +10,9 @@ use std::collections::BTreeSet;
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_model::{
     content::agreement::{Agreement, SharedDecision},
-    control::ReviewState,
     document::LateDecision,
     review::RecordAnswers,
-    snapshot::{Review, Workspace, amendments::LateRemedy},
+    snapshot::{Phase, Review, Workspace, amendments::LateRemedy},
 };
 use muster_scoring::{
     answer::setting::{Setting, SettingKey},
@@ -200,7 +199,7 @@ pub fn describe_remedy(workspace: &Workspace, review: &Review, member: MemberId)
 /// and couldn't `before`.
 pub fn new_late_submissions(before: &Workspace, current: &Workspace) -> Vec<String> {
     let mut sentences = Vec::new();
-    for review in current.reviews.values().filter(|it| it.can_be_amended()) {
+    for review in current.reviews.values().filter(|it| it.phase() != Phase::Finished) {
         let old = before.reviews.get(&review.id);
         let is_new = |member: &&MemberId| {
             current.me != Some(**member)
@@ -265,7 +264,7 @@ pub fn offer_late_answers(
     let lane = before.lanes.get(&me)?;
     let missed: BTreeSet<&NodeId> =
         lane.drafts.iter().flat_map(|it| &it.questions).chain(&lane.late).collect();
-    if review.state != ReviewState::Open || before.state != ReviewState::Closed || missed.is_empty()
+    if review.phase() != Phase::Collecting || before.phase() != Phase::Finished || missed.is_empty()
     {
         return None;
     }

@@ -6,10 +6,10 @@ use muster_base::{
     time::{DAY_MS, Timestamp},
 };
 use muster_model::{
-    control::{Invite, Member, ReviewState},
+    control::{Invite, Member},
     people::Invitee,
     rights::Permission,
-    snapshot::{Review, Workspace, amendments::LateRemedy, progress::Progress},
+    snapshot::{Phase, Review, Workspace, amendments::LateRemedy, progress::Progress},
 };
 use muster_scoring::{answer::AnswerRoute, framework::Framework};
 use muster_sync::node::state::SyncedWorkspace;
@@ -249,7 +249,7 @@ impl<'a> Roll<'a> {
     }
 
     fn is_collecting(&self) -> bool {
-        self.review.state == ReviewState::Open
+        self.review.phase() == Phase::Collecting
     }
 
     fn may(&self, permission: Permission) -> bool {

@@ -4,7 +4,7 @@ use muster_base::ids::{NodeId, ReviewId};
 use muster_model::{
     content::free_text::{LineTopic, UnclearLine},
     control::Member,
-    snapshot::{LaneAccess, Review, Workspace, progress::Progress},
+    snapshot::{LaneAccess, Phase, Review, Workspace, progress::Progress},
 };
 use muster_scoring::framework::{Framework, Node};
 use muster_sync::format::request_book::{Letter, RequestBook};
@@ -128,7 +128,7 @@ pub fn waiting_lines<'a>(
         let given = stored
             .and_then(|it| Some(it.now.answer.as_ref()?.recording?.sent.unwrap_or(it.now.at)));
         let sender = workspace.members.get(&line.member);
-        review.can_be_amended()
+        review.phase() != Phase::Finished
             && given < Some(line.sent)
             && sender.is_some_and(|it| it.guest && it.removed.is_none())
     })

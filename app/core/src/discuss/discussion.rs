@@ -4,10 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::{MemberId, NodeId};
 use muster_model::{
-    control::ReviewState,
     review::{Assign, stake::Stake},
     rights::Permission,
-    snapshot::{LaneAccess, Review, Workspace},
+    snapshot::{LaneAccess, Phase, Review, Workspace},
 };
 use muster_scoring::{
     advice::disagreement::Disagreement,
@@ -105,7 +104,7 @@ pub fn agenda<'a>(workspace: &Workspace, review: &'a Review) -> Vec<(&'a NodeId,
 
 /// Returns the number of questions that the group still has to decide.
 pub fn count_undecided(workspace: &Workspace, review: &Review) -> usize {
-    if !review.can_be_amended() || review.is_secret() {
+    if review.phase() == Phase::Finished || review.is_secret() {
         return 0;
     }
     agenda(workspace, review).iter().filter(|(_, state)| state.is_pending()).count()
@@ -148,8 +147,7 @@ pub fn describe_reason(
 
 /// Returns whether the user may record checks in `review`, and turn its answers into findings.
 pub fn may_add_findings(workspace: &Workspace, review: &Review) -> bool {
-    review.state != ReviewState::Closed
-        && workspace.may(Permission::WriteFindings(review.id)).is_ok()
+    review.phase() != Phase::Finished && workspace.may(Permission::WriteFindings(review.id)).is_ok()
 }
 
 pub(super) fn describe_stake(stake: Stake) -> &'static str {

@@ -29,11 +29,11 @@ use muster_formats::{
 };
 use muster_model::{
     content::edit::ImportedContent,
-    control::{Member, ReviewState},
+    control::Member,
     plan::{ChangeActions, ImportActions},
     review::{ImportReview, ReviewedAssessment},
     rights::Permission,
-    snapshot::{GuestHistory, Review, Workspace},
+    snapshot::{GuestHistory, Phase, Review, Workspace},
 };
 use muster_scoring::{
     answer::{AnswerRoute, short_code},
@@ -143,7 +143,7 @@ impl TableContext {
 
     fn open_review(&self) -> Option<&Review> {
         let review = self.workspace.as_ref()?.reviews.get(&self.review?)?.as_ref();
-        (review.state != ReviewState::Closed).then_some(review)
+        (review.phase() != Phase::Finished).then_some(review)
     }
 
     fn framework(&self) -> Option<&Arc<Framework>> {

@@ -3,12 +3,9 @@
 use std::collections::BTreeMap;
 
 use muster_base::ids::{MemberId, NodeId};
-use muster_model::{
-    control::ReviewState,
-    snapshot::{
-        Review, Workspace,
-        last_answers::{LastAnswer, LastAnswerStatus},
-    },
+use muster_model::snapshot::{
+    Phase, Review, Workspace,
+    last_answers::{LastAnswer, LastAnswerStatus},
 };
 use muster_scoring::framework::Node;
 use muster_sync::node::state::{SyncedWorkspace, delivery::DeliveryStage};
@@ -58,7 +55,7 @@ pub fn remark_on_keys(synced: &SyncedWorkspace) -> Option<String> {
 /// Returns whether `screen` names the person who has to update Muster.
 pub fn shows_needed_update(synced: &SyncedWorkspace, review: &Review, screen: Screen) -> bool {
     if synced.workspace.is_facilitating() {
-        let is_running = review.state != ReviewState::Closed;
+        let is_running = review.phase() != Phase::Finished;
         return screen == Screen::Collect
             || is_running && matches!(screen, Screen::Discuss | Screen::Result);
     }
@@ -76,7 +73,7 @@ pub fn shows_changes(
     required: &[&Node],
     last: &BTreeMap<NodeId, LastAnswer>,
 ) -> bool {
-    let is_asked = review.state == ReviewState::Open || is_awaited(workspace, review);
+    let is_asked = review.phase() == Phase::Collecting || is_awaited(workspace, review);
     let known = required.iter().filter_map(|it| last.get(&it.id));
     let answered = known.filter(|it| it.is_offered() || it.status == LastAnswerStatus::Fixed);
     is_asked && 2 * answered.count() > required.len()

@@ -7,7 +7,7 @@ use muster_base::{
     ids::{DeviceId, ReviewId, WorkspaceId},
     time::{Date, Timestamp},
 };
-use muster_model::{control::ReviewState, snapshot::Review};
+use muster_model::snapshot::{Phase, Review};
 use muster_sync::{
     format::direct_sync::RelayOperator,
     node::state::{SyncQuestion, delivery::is_facilitator},
@@ -199,7 +199,7 @@ fn find_reason(situation: Situation<'_>, review: &Review) -> Option<Notification
     if let Some(sent) = find_stuck_answers(situation, review) {
         return Some(NotificationReason::AnswersStuck(sent));
     }
-    if review.state != ReviewState::Open {
+    if review.phase() != Phase::Collecting {
         return None;
     }
     let workspace = situation.synced.workspace.as_ref();

@@ -8,7 +8,10 @@ use muster_base::{
     time::Timestamp,
     version::OtherFormat,
 };
-use muster_model::{control::Member, snapshot::Review};
+use muster_model::{
+    control::Member,
+    snapshot::{Phase, Review},
+};
 use muster_sync::{node::state::SyncedWorkspace, transport::net::Transport};
 use serde::Serialize;
 
@@ -113,7 +116,8 @@ impl DeviceAgreement {
         let recent = review.filter(|it| !workspace.may_be_unread(it));
         let result = recent.and_then(|it| Some((it.id, it.shared_fingerprint()?)));
         // Every version shows a finished result as it was signed.
-        let is_finished = result.is_some() && recent.is_some_and(|it| !it.can_be_amended());
+        let is_finished =
+            result.is_some() && recent.is_some_and(|it| it.phase() == Phase::Finished);
         let is_behind = sync.peers.values().any(|it| it.has_more);
         let silence = Silence { workspace, sync, now };
         let last_synced = silence.out_of_touch_since();

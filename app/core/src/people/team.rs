@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_model::{
     intent::Changeset,
-    snapshot::{Review, Workspace},
+    snapshot::{Review, ReviewKind, Workspace},
 };
 
 use super::assignment::count_selected;
@@ -26,7 +26,7 @@ pub fn describe_implied(workspace: &Workspace, changeset: &Changeset) -> Vec<Str
 /// Says that new people make `review` ask all questions, if it is an estimate. The sentence has no
 /// full stop.
 pub fn describe_growth(workspace: &Workspace, review: &Review) -> Option<String> {
-    if !workspace.is_first_estimate(review) {
+    if workspace.kind_of(review) != ReviewKind::Estimate {
         return None;
     }
     Some(tr!("collect-team-all", n = count_all(workspace, review)?))

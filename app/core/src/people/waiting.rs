@@ -8,7 +8,7 @@ use muster_model::{
     people::{ApproveDevice, DecideRequest, DecideWork, Invitee},
     review::AcceptLate,
     rights::Permission,
-    snapshot::{Review, Workspace, amendments::LateRemedy},
+    snapshot::{Phase, Review, Workspace, amendments::LateRemedy},
 };
 use muster_sync::{format::ticket::verification_words, node::state::SyncedWorkspace};
 use serde::Serialize;
@@ -131,7 +131,7 @@ pub fn waiting_items(workspace: &Workspace) -> Vec<WaitingItem> {
     let requests =
         workspace.requests.keys().filter_map(|it| WaitingItem::of_request(workspace, *it));
     let mut items: Vec<_> = requests.filter(|it| leads || it.why_not.is_none()).collect();
-    for review in workspace.reviews.values().filter(|it| it.can_be_amended()) {
+    for review in workspace.reviews.values().filter(|it| it.phase() != Phase::Finished) {
         for &member in review.lanes.keys() {
             if workspace.late_remedy(review, member) == Some(LateRemedy::Accept) {
                 let subject = WaitingSubject::LateAnswers { review: review.id, member };

@@ -9,8 +9,7 @@ use muster_base::{
 };
 use muster_model::{
     content::action::Action,
-    control::ReviewState,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 use serde::Serialize;
 
@@ -174,7 +173,7 @@ pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<Da
             ..item(subject(action.id), day, &action.title, duty_for_action(workspace, action))
         });
     }
-    if review.state == ReviewState::Open {
+    if review.phase() == Phase::Collecting {
         let duty = duty_for_answers(workspace, review);
         let is_awaited = duty == Some(Duty::Do) && !workspace.is_alone();
         if let Some(day) = review.due.or(is_awaited.then_some(today)) {
@@ -230,7 +229,7 @@ pub fn join_parts(parts: &[&str]) -> String {
 pub(crate) fn next_review_day(workspace: &Workspace, review: &Review, today: Date) -> Option<Date> {
     let next = workspace.next_review(review, today)?;
     let is_over =
-        review.state == ReviewState::Closed || workspace.covering_signature(review).is_some();
+        review.phase() == Phase::Finished || workspace.covering_signature(review).is_some();
     // A review that was never finished must not hide that the next one is due.
     (is_over || next.days <= 0).then_some(next.due)
 }

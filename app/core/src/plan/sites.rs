@@ -2,7 +2,7 @@
 //! one.
 
 use muster_base::ids::AssessmentId;
-use muster_model::snapshot::{Review, Workspace};
+use muster_model::snapshot::{Phase, Review, Workspace};
 
 use super::dates::join_parts;
 
@@ -38,5 +38,5 @@ pub(crate) fn full_site_name(workspace: &Workspace, assessment: AssessmentId) ->
 /// corrected, or else `last`.
 pub fn review_in_hand<'a>(workspace: &'a Workspace, last: &'a Review) -> &'a Review {
     let series = workspace.review_series(last);
-    series.into_iter().rfind(|it| it.is_being_corrected()).unwrap_or(last)
+    series.into_iter().rfind(|it| it.phase() == Phase::Correcting).unwrap_or(last)
 }

@@ -8,7 +8,7 @@ use muster_base::{
 };
 use muster_model::{
     content::action::{Action, ActionAssignee, ActionEntry},
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 use muster_sync::format::request_book::{ContactEvent, ContactNote, Letter};
 use muster_system::local_time;
@@ -17,7 +17,7 @@ use super::PlanView;
 
 /// Returns whether the result of `review` is final, and visible to all members.
 pub fn has_final_result(review: &Review) -> bool {
-    !review.can_be_amended() && !review.is_secret() && review.result.is_some()
+    review.phase() == Phase::Finished && !review.is_secret() && review.result.is_some()
 }
 
 /// Returns the open actions and routines of `plan`, by due date.

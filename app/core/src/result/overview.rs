@@ -8,10 +8,7 @@ use muster_base::{
     ids::{ReviewId, WorkspaceId},
     time::Date,
 };
-use muster_model::{
-    control::ReviewState,
-    snapshot::{Review, Workspace},
-};
+use muster_model::snapshot::{Phase, Review, Workspace};
 use muster_scoring::answer::judgement::Severity;
 use muster_system::local_time;
 use serde::Serialize;
@@ -80,7 +77,7 @@ impl SiteSummary {
                 stage: describe_stage(workspace, last, today),
                 ..empty.clone()
             };
-            if let (ReviewState::Open, Some(due)) = (last.state, last.due) {
+            if let (Phase::Collecting, Some(due)) = (last.phase(), last.due) {
                 row.deadline = tr!("home-deadline", day = format_near_day(due, today));
             }
             // A person alone has a result without finishing.
@@ -106,7 +103,7 @@ impl SiteSummary {
         let month = format!("{} {year}", name.unwrap_or_default());
         let rated = if rating.is_estimate {
             tr!("home-estimated", month = month)
-        } else if review.state == ReviewState::Closed
+        } else if review.phase() == Phase::Finished
             || workspace.covering_signature(review).is_some()
         {
             tr!("home-rated", month = month)
@@ -139,7 +136,7 @@ fn describe_stage(workspace: &Workspace, review: &Review, today: Date) -> String
             tr!("home-next-on", day = day)
         };
     }
-    if review.state != ReviewState::Open {
+    if review.phase() != Phase::Collecting {
         return tr!("home-revealed").to_owned();
     }
     let of = review.lanes.len();
@@ -169,7 +166,7 @@ pub(crate) fn latest_finished<'a>(workspace: &'a Workspace, review: &Review) -> 
 /// Returns whether people have finished answering, the answers aren't secret, and none is missing
 /// on this device.
 fn has_final_result(review: &Review) -> bool {
-    review.state != ReviewState::Open
+    review.phase() != Phase::Collecting
         && !review.is_secret()
         && !review.sealed
         && review.result.as_ref().is_some_and(|it| it.coverage.answered > 0)

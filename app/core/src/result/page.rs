@@ -21,7 +21,7 @@ use muster_base::{
 };
 use muster_model::{
     content::finding::{FindingState, Occasion, StateChange},
-    snapshot::{Review, Workspace, findings::ListedFinding, reports::ReportVersion},
+    snapshot::{Phase, Review, Workspace, findings::ListedFinding, reports::ReportVersion},
 };
 use muster_scoring::{answer::judgement::Severity, framework::Framework};
 use muster_system::local_time;
@@ -375,7 +375,7 @@ impl PageSource<'_> {
     /// one states them in the present tense.
     fn is_first_report(&self) -> bool {
         self.version() == Some(ReportVersion::Signed(1))
-            || (self.review.can_be_amended() && self.review.corrections.is_empty())
+            || (self.review.phase() != Phase::Finished && self.review.corrections.is_empty())
     }
 
     /// Names the previous review by its month, or by its title if this one has the same month.

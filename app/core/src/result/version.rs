@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use muster_base::{ids::ReviewId, time::Date};
 use muster_model::snapshot::{
-    Review, Workspace,
+    Phase, Review, Workspace,
     reports::{PastReport, ReportOrigin, ReportVersion},
 };
 use muster_system::local_time;
@@ -50,7 +50,8 @@ impl ReportStanding {
 
 /// Returns the day on which the present version of `review` was signed, if it was.
 pub fn signed_on(workspace: &Workspace, review: &Review) -> Option<Date> {
-    let signature = workspace.covering_signature(review).filter(|_| !review.can_be_amended())?;
+    let signature =
+        workspace.covering_signature(review).filter(|_| review.phase() == Phase::Finished)?;
     Some(local_time::local_day(signature.at))
 }
 
@@ -96,7 +97,7 @@ pub fn result_source<'a>(
 /// Returns the report about `review` that a user gets who doesn't choose one: the signed one until
 /// its list or words change, or one of its dates passes.
 pub fn usual_version(workspace: &Workspace, review: &Review, today: Date) -> ReportVersion {
-    if review.can_be_amended() {
+    if review.phase() != Phase::Finished {
         return ReportVersion::Today;
     }
     let version = ReportVersion::Signed(review.version());

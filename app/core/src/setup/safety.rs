@@ -4,7 +4,10 @@
 use std::path::{Path, PathBuf};
 
 use muster_base::time::Timestamp;
-use muster_model::{control::ReviewState, rights::Permission, snapshot::Workspace};
+use muster_model::{
+    rights::Permission,
+    snapshot::{Phase, Workspace},
+};
 use muster_sync::{
     node::state::{FolderStatus, NodeState, SafetyStep, SyncedWorkspace},
     replica::CodeAccess,
@@ -16,7 +19,13 @@ use muster_system::{
     keychain::KeychainError,
 };
 
-use crate::{setup::recovery::{self, Recovery}, text::{advice::{self, Advice, folder::code_beside_data}, i18n::tr}};
+use crate::{
+    setup::recovery::{self, Recovery},
+    text::{
+        advice::{self, Advice, folder::code_beside_data},
+        i18n::tr,
+    },
+};
 
 /// Number of answers that are worth a backup by themselves: about an hour of work, far more than a
 /// first quick check.
@@ -161,7 +170,7 @@ pub fn has_something_to_lose(workspace: &Workspace) -> bool {
     let lanes = reviews.clone().flat_map(|it| it.lanes.values());
     workspace.members.len() > 1
         || !workspace.invites.is_empty()
-        || reviews.any(|it| it.state == ReviewState::Closed || it.date.is_some())
+        || reviews.any(|it| it.phase() == Phase::Finished || it.date.is_some())
         || lanes.map(|it| it.answers.len()).sum::<usize>() >= MANY_ANSWERS
 }
 
@@ -285,7 +294,7 @@ impl<'a> WorkspaceSafety<'a> {
             SafetyStep::Advice => {
                 !sync.safety.steps_taken.contains(&step)
                     && self.suggests_backup()
-                    && workspace.reviews.values().any(|it| it.state == ReviewState::Closed)
+                    && workspace.reviews.values().any(|it| it.phase() == Phase::Finished)
             }
             // A new key moves at once. One that guards work already waits until the user has the
             // code, because both would be lost with the keychain.

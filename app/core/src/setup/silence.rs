@@ -8,8 +8,8 @@ use muster_base::{
     time::{DAY_MS, Timestamp},
 };
 use muster_model::{
-    control::{Member, ReviewState},
-    snapshot::{Review, Workspace},
+    control::Member,
+    snapshot::{Phase, Review, Workspace},
 };
 use muster_sync::{
     node::state::{
@@ -110,7 +110,7 @@ impl<'a> Silence<'a> {
             if self.workspace.is_provisional { review.opened } else { self.out_of_touch_since()? };
         let today = local_time::local_day(self.now);
         match review.due {
-            Some(due) if due < today && review.state != ReviewState::Closed => {
+            Some(due) if due < today && review.phase() != Phase::Finished => {
                 Some(tr!("delivery-past-due", day = labels::format_day(due)))
             }
             _ if self.now.0.saturating_sub(since.0) >= OUTDATED_MS => {
@@ -172,7 +172,7 @@ impl<'a> Silence<'a> {
         names.retain(|name| {
             self.workspace.invites.values().all(|it| it.name != *name || it.joined.is_empty())
         });
-        let is_due = review.state == ReviewState::Open && is_long_ago(review.opened, self.now);
+        let is_due = review.phase() == Phase::Collecting && is_long_ago(review.opened, self.now);
         (is_due && !names.is_empty()).then(|| {
             Advice::new(
                 tr!("delivery-silent-invited", names = labels::join_names(&names)),
@@ -199,7 +199,7 @@ impl<'a> Silence<'a> {
                 names.push(member.name.as_str());
             }
         }
-        if names.is_empty() || review.state == ReviewState::Closed {
+        if names.is_empty() || review.phase() == Phase::Finished {
             return None;
         }
         names.sort_unstable();
@@ -223,7 +223,7 @@ impl<'a> Silence<'a> {
 
     /// Returns whether the user, as a facilitator, waits for answers from a device of `member`.
     fn is_awaited(self, review: &Review, member: &Member) -> bool {
-        review.state == ReviewState::Open
+        review.phase() == Phase::Collecting
             && self.workspace.own_member().is_some_and(is_facilitator)
             && self.is_colleague(member)
             && review.lanes.get(&member.id).is_some_and(|it| it.submitted.is_none())

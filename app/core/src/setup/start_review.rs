@@ -7,9 +7,9 @@ use muster_base::{
     time::Date,
 };
 use muster_model::{
-    control::{Assessment, ReviewState},
+    control::Assessment,
     review::{OpenReview, RemoveReview, ReviewedAssessment},
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 
 use super::defaults;
@@ -65,7 +65,7 @@ fn find_replaced(workspace: &Workspace, next: &ReviewedAssessment) -> Option<(Re
     // A consultant imports last year's workbook in between, and the new review continues that.
     let mut others = workspace.reviews.values().filter(|it| !it.is_imported());
     let (Some(first), None) = (others.next(), others.next()) else { return None };
-    if !workspace.is_alone() || first.state != ReviewState::Open || workspace.has_work(first) {
+    if !workspace.is_alone() || first.phase() != Phase::Collecting || workspace.has_work(first) {
         return None;
     }
     let used = workspace.framework_of(first)?;

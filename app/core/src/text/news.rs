@@ -7,12 +7,9 @@ use std::collections::BTreeMap;
 
 use muster_base::ids::DeviceId;
 use muster_model::{
-    control::{
-        ReviewState,
-        history_event::{EventKind, HistoryLine},
-    },
+    control::history_event::{EventKind, HistoryLine},
     people::Invitee,
-    snapshot::{Review, Workspace, signing::Signature},
+    snapshot::{Phase, Review, Workspace, signing::Signature},
 };
 
 use crate::text::{day::format_day_of, explain, i18n::tr, labels};
@@ -139,7 +136,7 @@ fn describe_changed_result(
     {
         return None;
     }
-    let was_final = old.state == ReviewState::Closed && !old.sealed && old.result.is_some();
+    let was_final = old.phase() == Phase::Finished && !old.sealed && old.result.is_some();
     if !was_final || review.result.is_none() || old.fingerprint == review.fingerprint {
         return None;
     }
@@ -174,8 +171,8 @@ pub fn describe_missed_assignment(workspace: &Workspace, device: DeviceId) -> Op
     let mut members = workspace.members.values();
     let member = members.find(|it| it.devices.iter().any(|card| card.device == device))?;
     let mut reviews = workspace.reviews.values();
-    let is_in_time = reviews
-        .any(|it| it.state != ReviewState::Closed || it.assignments.contains_key(&member.id));
+    let is_in_time =
+        reviews.any(|it| it.phase() != Phase::Finished || it.assignments.contains_key(&member.id));
     if invite.dimensions.is_empty() || is_in_time || member.guest {
         return None;
     }

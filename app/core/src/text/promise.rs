@@ -2,8 +2,8 @@
 
 use muster_base::ids::MemberId;
 use muster_model::{
-    control::{ReviewState, op::Secrecy},
-    snapshot::{Review, Workspace},
+    control::op::Secrecy,
+    snapshot::{Phase, Review, Workspace},
 };
 
 use crate::text::{i18n::tr, labels};
@@ -28,10 +28,10 @@ pub fn for_user(workspace: &Workspace, review: &Review, guest: Option<MemberId>)
     if workspace.is_alone() {
         return None;
     }
-    let secrecy = match review.state {
-        ReviewState::Open => review.secrecy,
-        ReviewState::Revealed => Secrecy::Open,
-        ReviewState::Closed => return None,
+    let secrecy = match review.phase() {
+        Phase::Collecting => review.secrecy,
+        Phase::Deciding | Phase::Correcting => Secrecy::Open,
+        Phase::Finished => return None,
     };
     let Some(guest) = guest else {
         return Some(if workspace.keeps_drafts(review) {

@@ -12,9 +12,8 @@ use muster_core::{
     text::{duration, i18n::tr, labels, promise, versions::with_download_address},
 };
 use muster_formats::answers::sheet::{QuestionnaireTexts, write_questionnaire};
-use muster_model::{
-    control::ReviewState,
-    snapshot::{Review, Workspace, last_answers::LastAnswerStatus, progress::required_questions},
+use muster_model::snapshot::{
+    Phase, Review, Workspace, last_answers::LastAnswerStatus, progress::required_questions,
 };
 use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},
@@ -64,7 +63,7 @@ pub struct RequestContext<'a> {
 impl RequestContext<'_> {
     /// Returns the due date. It doesn't apply to a request after the end of collecting.
     pub(crate) fn due(&self) -> Option<Date> {
-        if self.review.state == ReviewState::Open { self.review.due } else { None }
+        if self.review.phase() == Phase::Collecting { self.review.due } else { None }
     }
 
     /// Title of the assessment.

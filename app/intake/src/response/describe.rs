@@ -1,7 +1,10 @@
 //! Sentences about received responses, for the window and the command line.
 
 use muster_core::text::{i18n::tr, labels, refusal};
-use muster_model::{control::ReviewState, rights::refusal::Refusal, snapshot::Workspace};
+use muster_model::{
+    rights::refusal::Refusal,
+    snapshot::{Phase, Workspace},
+};
 use muster_scoring::{
     answer::{Answer, AnswerBasis},
     framework::Framework,
@@ -31,7 +34,7 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
     parts.extend((preview.same > 0).then(|| tr!("ask-same", n = preview.same)));
     parts.extend(outdated(preview));
     parts.extend(preview.is_complete.then(|| tr!("ask-complete").to_owned()));
-    let open_reviews = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
+    let open_reviews = workspace.reviews.values().filter(|it| it.phase() == Phase::Collecting);
     let is_review_obvious = response.is_review_named && open_reviews.count() < 2;
     let is_unclear = preview.obstacle == Some(IntakeObstacle::UnclearReview);
     let review =

@@ -22,10 +22,9 @@ use muster_model::{
         attachment::AttachFile,
         free_text::{LineTopic, UnclearLine},
     },
-    control::ReviewState,
     intent::check_answer,
     review::{GuestSource, ImportReplies, RecordAnswers},
-    snapshot::{GuestHistory, Workspace, progress::Progress},
+    snapshot::{GuestHistory, Phase, Workspace, progress::Progress},
 };
 use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion, Recording};
 use serde::Serialize;
@@ -405,7 +404,7 @@ impl RecordedAnswers<'_> {
         let review = self.workspace.reviews.get(&response.review);
         response.is_dated
             && sent.is_some_and(|it| it < response.at)
-            && review.is_some_and(|it| it.state == ReviewState::Open)
+            && review.is_some_and(|it| it.phase() == Phase::Collecting)
     }
 
     /// Returns the change that `answer` makes.
@@ -586,7 +585,7 @@ impl RecordedAnswers<'_> {
         if response.is_foreign {
             return Some(IntakeObstacle::OtherWorkspace);
         }
-        let open = self.workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
+        let open = self.workspace.reviews.values().filter(|it| it.phase() == Phase::Collecting);
         if !response.is_review_named && open.count() > 1 {
             return Some(IntakeObstacle::UnclearReview);
         }
@@ -595,14 +594,14 @@ impl RecordedAnswers<'_> {
         let review = self.workspace.reviews.get(&response.review)?;
         // A reply that comes after the reveal is recorded as late, so that a facilitator can accept
         // it.
-        let takes_late_replies = review.can_be_amended();
+        let takes_late_replies = review.phase() != Phase::Finished;
         if member.removed.is_some() {
             Some(IntakeObstacle::Removed)
         } else if !member.guest && !self.is_own(response) {
             Some(IntakeObstacle::NotAGuest)
         } else if !member.may_answer() {
             Some(IntakeObstacle::Observer)
-        } else if review.state != ReviewState::Open && !takes_late_replies {
+        } else if review.phase() != Phase::Collecting && !takes_late_replies {
             Some(IntakeObstacle::NotOpen)
         } else {
             None

@@ -20,7 +20,7 @@ use muster_core::{import::merge, text::labels};
 use muster_formats::answers::sheet::{self, SheetProblem};
 use muster_model::{
     editions::{self, QuestionChange},
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 use muster_scoring::{answer::AnswerRoute, framework::Framework};
 use muster_sync::format::request_book::{RequestBook, SentRequest};
@@ -211,11 +211,13 @@ impl<'a> ResponseReader<'a> {
     /// Returns the unfinished review of the same assessment, if that of `request` is finished.
     fn later_review(&self, request: &SentRequest) -> Option<ReviewId> {
         let workspace = self.context.workspace;
-        let asked =
-            workspace.reviews.get(&self.asked_review(request)).filter(|it| !it.can_be_amended())?;
+        let asked = workspace
+            .reviews
+            .get(&self.asked_review(request))
+            .filter(|it| it.phase() == Phase::Finished)?;
         let last = workspace.last_review(workspace.assessments.get(&asked.assessment)?);
         let mut series = std::iter::successors(last, |it| workspace.review_before(it));
-        series.find(|it| it.can_be_amended()).map(|it| it.id)
+        series.find(|it| it.phase() != Phase::Finished).map(|it| it.id)
     }
 
     fn first_day(&self, review: ReviewId) -> Option<Date> {

@@ -9,10 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_base::ids::{MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::text::{i18n::tr, labels, promise, refusal};
 use muster_model::{
-    control::ReviewState,
     rights::{Permission, refusal::Refusal},
     snapshot::{
-        LaneView, Review, Workspace,
+        LaneView, Phase, Review, Workspace,
         progress::{Progress, required_questions},
         succession::PreviousAnswer,
     },
@@ -144,7 +143,7 @@ impl<'a> AnswerContext<'a> {
     /// still be chosen.
     pub fn is_conflict(&self, question: &NodeId) -> bool {
         let stated = self.lane().and_then(|it| it.answers.get(question));
-        self.review.state == ReviewState::Open
+        self.review.phase() == Phase::Collecting
             && stated.is_some_and(muster_scoring::answer::AnswerState::is_conflict)
             && !self.pending.contains_key(&self.place(question))
     }
@@ -434,12 +433,12 @@ fn answer_lines(
 }
 
 fn phase_note(context: &AnswerContext<'_>) -> Option<&'static str> {
-    context.sealed_note().or(match context.review.state {
-        ReviewState::Revealed if context.workspace.counts_at_once(context.review) => {
+    context.sealed_note().or(match context.review.phase() {
+        Phase::Deciding | Phase::Correcting if context.workspace.counts_at_once(context.review) => {
             Some(tr!("answer-round-counts"))
         }
-        ReviewState::Revealed => Some(tr!("answer-round-late")),
-        ReviewState::Open | ReviewState::Closed => None,
+        Phase::Deciding | Phase::Correcting => Some(tr!("answer-round-late")),
+        Phase::Collecting | Phase::Finished => None,
     })
 }
 
@@ -449,7 +448,7 @@ fn changed_since_submission(context: &AnswerContext<'_>) -> Option<usize> {
     let lane = context.lane()?;
     let (at, _) = lane.submitted.as_ref()?;
     let is_waiting = context.review.late_submissions.contains(&lane.member);
-    Some(if context.review.state == ReviewState::Open || is_waiting {
+    Some(if context.review.phase() == Phase::Collecting || is_waiting {
         lane.answers.values().filter(|it| it.now.at > *at).count()
     } else {
         lane.late.len()

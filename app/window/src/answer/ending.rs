@@ -15,9 +15,9 @@ use muster_core::{
 };
 use muster_intake::ask::answers::EmailedWork;
 use muster_model::{
-    control::{Member, ReviewState},
+    control::Member,
     review::{SubmitAfterSaving, SubmitAnswers},
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 use muster_sync::node::state::{SyncedWorkspace, delivery::DeliveryStage};
 use muster_system::local_time;
@@ -159,7 +159,7 @@ fn go_on(cx: &mut PageContext<'_, AnswerPageState>, page: &AnswerPage) {
     }
     show(cx);
     match UserPart::of(workspace) {
-        UserPart::Leads if review.state == ReviewState::Open => {
+        UserPart::Leads if review.phase() == Phase::Collecting => {
             cx.push_effect(Effect::Go(Screen::Collect));
         }
         UserPart::Alone | UserPart::Leads => cx.push_effect(Effect::Go(Screen::Result)),
@@ -315,7 +315,7 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerPageState>, page: &
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let note = delivery::describe_delivery(synced, review, cx.state.background, cx.now);
     let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
-    let is_open = review.state == ReviewState::Open;
+    let is_open = review.phase() == Phase::Collecting;
     let (headline, sentence) = match &note {
         Some(note) => (note.headline.clone(), note.sentence_in_window()),
         None if is_open => {
@@ -383,7 +383,7 @@ fn draw_own_actions(
     let Some(plan) = workspace.plans.get(&workspace.planned_in(review)) else { return };
     let n = plan.work().filter(|it| !it.is_closed() && it.is_assigned_to(workspace.me)).count();
     if n > 0
-        && review.state == ReviewState::Closed
+        && review.phase() == Phase::Finished
         && Button::link(&tr!("answer-own-actions", n = n)).ui(ui).clicked()
     {
         cx.push_effect(Effect::Go(Screen::Plan));
@@ -393,7 +393,7 @@ fn draw_own_actions(
 /// Returns the headline and the sentence after collecting: the tier, and how many devices have it.
 fn describe_result(synced: &SyncedWorkspace, review: &Review, now: Timestamp) -> (String, String) {
     let headline = match settled_tier(&synced.workspace, review) {
-        Some(tier) if review.state == ReviewState::Closed => tr!("answer-tier", tier = tier),
+        Some(tier) if review.phase() == Phase::Finished => tr!("answer-tier", tier = tier),
         Some(tier) => tr!("answer-tier-so-far", tier = tier),
         None => tr!("answer-collected").to_owned(),
     };

@@ -18,14 +18,14 @@ use muster_core::{
 use muster_intake::ask::people_list;
 use muster_model::{
     content::edit::Contact,
-    control::{ReviewState, op::Role},
+    control::op::Role,
     people::{
         AddGuests, CreateTicket, Invitee,
         area::Area,
         sharing::{OwnShare, Shares},
     },
     rights::Permission,
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 use muster_report::profile::ProfileText;
 use muster_scoring::answer::AnswerRoute;
@@ -199,7 +199,7 @@ fn draw_form(
     let known = KnownPeople::new(synced, cx.page_state.page.requests.book.as_deref(), user);
     // Without a running review there is nothing to ask, so people can only be invited.
     let has_routes = cx.review().is_some_and(|it| workspace.may(Permission::Ask(it.id)).is_ok());
-    form.list.is_collecting = cx.review().is_none_or(|it| it.state == ReviewState::Open);
+    form.list.is_collecting = cx.review().is_none_or(|it| it.phase() == Phase::Collecting);
     if !has_routes {
         form.list.set_route(None);
     }

@@ -19,9 +19,8 @@ use muster_core::{
     text::{i18n::tr, labels, versions},
 };
 use muster_model::{
-    control::ReviewState,
     rights::Permission,
-    snapshot::{Review, Workspace, progress::required_questions},
+    snapshot::{Phase, Review, Workspace, progress::required_questions},
 };
 use muster_scoring::framework::Framework;
 use muster_sync::{format::request_book::RequestBook, node::state::SyncedWorkspace};
@@ -88,7 +87,7 @@ impl CollectContext<'_> {
     }
 
     fn is_collecting(&self) -> bool {
-        self.review.state == ReviewState::Open
+        self.review.phase() == Phase::Collecting
     }
 
     /// Returns whether people can still be asked. After the end of collecting, that is shown only
@@ -135,14 +134,14 @@ impl CollectContext<'_> {
 
     fn subtitle(&self) -> String {
         let review = self.review;
-        let state = match (review.state, review.due.map(labels::format_day)) {
-            (ReviewState::Open, None) => return String::new(),
-            (ReviewState::Open, Some(day)) if self.is_overdue() => {
+        let state = match (review.phase(), review.due.map(labels::format_day)) {
+            (Phase::Collecting, None) => return String::new(),
+            (Phase::Collecting, Some(day)) if self.is_overdue() => {
                 return tr!("collect-was-due", day = day);
             }
-            (ReviewState::Open, Some(day)) => return tr!("collect-due", day = day),
-            (ReviewState::Revealed, _) => tr!("answer-collected"),
-            (ReviewState::Closed, _) => tr!("collect-state-closed"),
+            (Phase::Collecting, Some(day)) => return tr!("collect-due", day = day),
+            (Phase::Deciding | Phase::Correcting, _) => tr!("answer-collected"),
+            (Phase::Finished, _) => tr!("collect-state-closed"),
         };
         let next = self.workspace.next_review(review, local_time::local_day(self.now));
         let date = next.map(labels::describe_next_review);
@@ -182,7 +181,7 @@ impl CollectPage {
             answer_check: AnswerCheck::new(workspace, review),
             lost: lost_changes(workspace),
             takes_replies: context.may(Permission::ImportReplies)
-                && review.state != ReviewState::Closed,
+                && review.phase() != Phase::Finished,
             has_colleagues: rows.iter().any(|it| !it.is_me && it.route.is_none()),
             former: roster::former_rows(context.synced, &rows, context.now),
             rows,
@@ -223,11 +222,7 @@ impl CollectPage {
 /// Returns the label of the button that reveals the answers. A review that was closed while secret
 /// has ended already.
 pub fn ending_label(review: &Review) -> &'static str {
-    if review.state == ReviewState::Closed {
-        tr!("collect-show-answers")
-    } else {
-        tr!("collect-end")
-    }
+    if review.phase() == Phase::Finished { tr!("collect-show-answers") } else { tr!("collect-end") }
 }
 
 fn members_where(rows: &[CollectRow], is_wanted: impl Fn(&CollectRow) -> bool) -> Vec<MemberId> {
@@ -274,7 +269,7 @@ fn menu(context: &CollectContext<'_>, rows: &[CollectRow]) -> Vec<Offer> {
             ));
         }
     }
-    if context.may(Permission::ImportReplies) && context.review.state != ReviewState::Closed {
+    if context.may(Permission::ImportReplies) && context.review.phase() != Phase::Finished {
         menu.push(Offer::new(tr!("collect-add-replies"), CollectAction::ChooseReply));
         menu.push(Offer::new(tr!("command-do-open-file"), CollectAction::OpenFile));
     }

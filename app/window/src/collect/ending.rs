@@ -13,11 +13,11 @@ use muster_core::{
     use_case::{Prepared, Saved},
 };
 use muster_model::{
-    control::{ReviewState, op::Secrecy},
+    control::op::Secrecy,
     intent::Caution,
     review::Reveal,
     rights::Permission,
-    snapshot::Review,
+    snapshot::{Phase, Review},
 };
 
 use super::{
@@ -69,15 +69,15 @@ fn draw_end_dialog(
     };
     let prepared = cx.prepare(&Reveal { review: review.id });
     let title = format!("{}?", data::ending_label(review));
-    let (meaning, confirm) = match (review.state, review.secrecy) {
-        (ReviewState::Closed, _) => (tr!("overview-reveal-means"), tr!("collect-show-now")),
+    let (meaning, confirm) = match (review.phase(), review.secrecy) {
+        (Phase::Finished, _) => (tr!("overview-reveal-means"), tr!("collect-show-now")),
         (_, Secrecy::Open) => (tr!("overview-end-means"), tr!("overview-end-now")),
         (_, Secrecy::Blind) => (tr!("collect-end-means"), tr!("overview-end-now")),
     };
     let result = dialog::show(ui, &title, 500.0, |ui| {
         dialog::head(ui, &title, meaning);
         let mut warnings = Vec::new();
-        if review.state == ReviewState::Open {
+        if review.phase() == Phase::Collecting {
             let cautions = prepared.as_ref().map_or_default(Prepared::cautions);
             warnings.extend(draw_participation(ui, cx, page, review, cautions));
         }

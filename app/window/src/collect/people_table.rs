@@ -2,7 +2,7 @@
 
 use egui::{Frame, Margin, Role, Stroke, Ui, UiBuilder, Vec2, WidgetInfo};
 use muster_core::{people::assignment, text::i18n::tr};
-use muster_model::{control::ReviewState, people::sharing::Share};
+use muster_model::{people::sharing::Share, snapshot::Phase};
 
 use super::{
     NARROW_PAGE, PageState,
@@ -241,7 +241,7 @@ fn draw_share(
     let shown = cx.shown().filter(|it| it.review.needs_shares() && cx.read_only().is_none());
     // An invitation that can be replaced has other ways of answering too.
     let may_invite =
-        !row.routes.is_empty() && shown.is_some_and(|it| it.review.state == ReviewState::Open);
+        !row.routes.is_empty() && shown.is_some_and(|it| it.review.phase() == Phase::Collecting);
     let may_change = row.can_assign || row.invitation.is_some() && may_invite;
     let Some(ShownReview { framework, review, .. }) = shown.filter(|_| may_change) else {
         text::body_line(ui, &row.dimensions);

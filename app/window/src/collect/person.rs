@@ -11,8 +11,9 @@ use muster_base::ids::MemberId;
 use muster_core::text::{i18n::tr, labels};
 use muster_intake::response::sender::is_address;
 use muster_model::{
-    control::{Member, ReviewState, op::RenameTarget},
+    control::{Member, op::RenameTarget},
     rights::Permission,
+    snapshot::Phase,
 };
 use muster_sync::format::request_book::AskedMember;
 
@@ -163,7 +164,7 @@ fn draw_address(
     let (Some(review), Some(book)) = (cx.review(), cx.page_state.page.requests.book.clone()) else {
         return;
     };
-    let is_asked = !row.is_me && member.removed.is_none() && review.state != ReviewState::Closed;
+    let is_asked = !row.is_me && member.removed.is_none() && review.phase() != Phase::Finished;
     if !is_asked || cx.why_not(Permission::ImportReplies).is_some() {
         return;
     }

@@ -18,7 +18,7 @@ use muster_model::{
     content::check::{CheckLog, LoggedCheck},
     findings::{CheckRelation, RecordCheck},
     rights::refusal::Refusal,
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 use muster_scoring::answer::{evidence::Evidence, judgement::CheckMethod};
 use muster_system::local_time;
@@ -256,7 +256,7 @@ pub fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
         None => cx.page_state.page.checks.saving = Some((review, task)),
         Some(Ok(_)) => {
             cx.page_state.page.checks.open.remove(&review);
-            if cx.review().is_some_and(|it| !it.can_be_amended()) {
+            if cx.review().is_some_and(|it| it.phase() == Phase::Finished) {
                 cx.show_done(tr!("agree-check-next-review"));
             }
         }

@@ -12,9 +12,8 @@ use muster_core::{
     text::{i18n::tr, labels, promise},
 };
 use muster_model::{
-    control::ReviewState,
     review::stake::Stake,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 use muster_scoring::{
     advice::disagreement::Disagreement,
@@ -149,7 +148,7 @@ impl Agenda {
         listed.sort_by_cached_key(|id| order.iter().position(|it| it == *id).unwrap_or(usize::MAX));
 
         let stakes = BTreeMap::from_iter(workspace.stakes(review));
-        let can_decide = review.state != ReviewState::Closed;
+        let can_decide = review.phase() != Phase::Finished;
         let mut rows = Vec::new();
         for id in listed {
             let Some(question) = framework.node(id).filter(|it| it.scale.is_some()) else {

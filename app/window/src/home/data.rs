@@ -3,9 +3,12 @@
 use std::path::PathBuf;
 
 use muster_base::ids::WorkspaceId;
-use muster_core::{plan::dates::{DatedItem, calendar_dates}, text::i18n::tr};
+use muster_core::{
+    plan::dates::{DatedItem, calendar_dates},
+    text::i18n::tr,
+};
 use muster_model::snapshot::Workspace;
-use muster_sync::node::state::{NodeState, UnopenedWorkspace, SyncedWorkspace};
+use muster_sync::node::state::{NodeState, SyncedWorkspace, UnopenedWorkspace};
 use muster_system::local_time;
 
 use crate::page::PageContext;

@@ -1,7 +1,12 @@
 //! The table on Home with a row for each organisation or site.
 
 use egui::{Role, Ui};
-use muster_core::{collect::delivery::{self, EmailOffer}, plan::dates::join_parts, result::overview::SiteSummary, text::i18n::tr};
+use muster_core::{
+    collect::delivery::{self, EmailOffer},
+    plan::dates::join_parts,
+    result::overview::SiteSummary,
+    text::i18n::tr,
+};
 use muster_model::{control::op::RenameTarget, rights::Permission};
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;

@@ -22,7 +22,7 @@ use muster_core::{
 };
 use muster_formats::SourceFile;
 use muster_intake::response;
-use muster_model::{control::ReviewState, snapshot::Workspace};
+use muster_model::snapshot::{Phase, Workspace};
 use muster_scoring::framework::shipped_frameworks;
 use muster_system::local_time;
 
@@ -201,7 +201,7 @@ fn show_imported(cx: &mut PageContext<'_, PageState>, id: Option<ReviewId>) {
     let Some(review) = id.and_then(|it| cx.workspace()?.reviews.get(&it)) else { return };
     if cx
         .review()
-        .is_none_or(|it| it.assessment != review.assessment || it.state == ReviewState::Open)
+        .is_none_or(|it| it.assessment != review.assessment || it.phase() == Phase::Collecting)
     {
         cx.push_effect(Effect::ShowReview(review.id));
     }

@@ -13,9 +13,8 @@ use muster_core::{
     text::{explain::describe_alarm, i18n::tr, labels},
 };
 use muster_model::{
-    control::ReviewState,
     rights::Permission,
-    snapshot::{LaneView, Review, Workspace, amendments::LateRemedy},
+    snapshot::{LaneView, Phase, Review, Workspace, amendments::LateRemedy},
 };
 
 use super::PageContext;
@@ -93,12 +92,12 @@ impl AnswerCheck {
 
 /// Returns the result of the check of the user's own answers, after answering has ended.
 fn own_note(review: &Review, lane: &LaneView) -> Option<String> {
-    if review.state == ReviewState::Open {
+    if review.phase() == Phase::Collecting {
         return None;
     }
     match &lane.submitted {
         Some(_) if review.late_submissions.contains(&lane.member) => None,
-        Some(_) if review.state == ReviewState::Closed && !lane.late.is_empty() => None,
+        Some(_) if review.phase() == Phase::Finished && !lane.late.is_empty() => None,
         Some(_) => Some(tr!("overview-mine-checked").to_owned()),
         None if !lane.counted.is_empty() => Some(tr!("overview-mine-taken").to_owned()),
         None if !lane.answers.is_empty() => Some(tr!("overview-mine-no-part").to_owned()),

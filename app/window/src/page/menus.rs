@@ -4,7 +4,11 @@
 use std::cmp::Reverse;
 
 use egui::{Popup, Response, ScrollArea, TextWrapMode, Ui};
-use muster_core::{navigation::{content, screen::Screen}, plan::sites::site_name, text::i18n::tr};
+use muster_core::{
+    navigation::{content, screen::Screen},
+    plan::sites::site_name,
+    text::i18n::tr,
+};
 use muster_model::{control::op::RenameTarget, rights::Permission, snapshot::Review};
 
 use crate::{
@@ -47,7 +51,8 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         if has_other_owner && picker::list_entry(ui, false, tr!("safety-help-restore")).clicked() {
             cx.route(Route::SaveBundleFor(None));
         }
-        let may_rename = cx.read_only().is_none() && workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok();
+        let may_rename = cx.read_only().is_none()
+            && workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok();
         if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
             cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));
         }

@@ -3,7 +3,10 @@
 use egui::Ui;
 use muster_base::ids::ReviewId;
 use muster_core::text::i18n::tr;
-use muster_model::rights::Permission;
+use muster_model::{
+    rights::Permission,
+    snapshot::{Phase, ReviewKind},
+};
 use muster_system::local_time;
 
 use super::PageContext;
@@ -38,19 +41,19 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
     if let Some(review) = cx.review() {
         let id = review.id;
         offer(Remedy::Correct, id, tr!("correct-start"), Permission::CorrectReview(id));
-        if review.is_being_corrected() {
+        if review.phase() == Phase::Correcting {
             offer(Remedy::DiscardCorrection, id, tr!("correct-discard"), Permission::OpenReview);
         }
         let is_current = workspace.current_reviews().iter().any(|it| it.id == id);
         if is_current && review.is_short_form() {
-            let needed = if review.can_be_amended() {
+            let needed = if review.phase() != Phase::Finished {
                 Permission::SetBaselines(Some(id))
             } else {
                 Permission::OpenReview
             };
             offer(Remedy::AllQuestions, id, tr!("correct-full"), needed);
         }
-        if workspace.is_first_estimate(review) && workspace.is_alone() {
+        if workspace.kind_of(review) == ReviewKind::Estimate && workspace.is_alone() {
             offer(Remedy::AskOthers, id, tr!("welcome-others"), Permission::AddGuest);
         } else if workspace.can_extend(review, local_time::local_day(cx.now)) {
             offer(Remedy::AskOthers, id, tr!("correct-ask-more"), Permission::OpenReview);

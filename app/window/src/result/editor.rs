@@ -21,7 +21,7 @@ use muster_model::{
     findings::{HideJudgement, WriteJudgement},
     plan::{WriteParagraph, WriteSummary},
     rights::Permission,
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 use muster_scoring::answer::judgement::{JudgementKey, JudgementValue};
 use serde::{Deserialize, Serialize};
@@ -280,7 +280,7 @@ pub(super) fn draw_if_open(
     draw_editor(ui, cx, &(shown.review.id, None), |ui, cx, editor| {
         let mut fields = vec![draw_text(ui, editor, tr!("report-section-summary"), &brief.summary)];
         // The signature covers these.
-        if shown.review.can_be_amended() {
+        if shown.review.phase() != Phase::Finished {
             let [_, author, mark] = &mut editor.typed.texts;
             ui.columns_const(|[left, right]| {
                 let hint = tr!("results-findings-author-hint");

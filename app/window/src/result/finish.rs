@@ -20,7 +20,7 @@ use muster_model::{
     intent::Caution,
     rights::Permission,
     snapshot::{
-        Review, Workspace,
+        Phase, Review, Workspace,
         visible::{Reading, Visible},
     },
 };
@@ -134,7 +134,7 @@ pub(super) fn draw_button(
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownReview<'_>) {
     let open = cx.page_state.page.finish.take().filter(|it| it.case.review == shown.review.id);
     let Some(mut state) = open else { return };
-    if !shown.review.can_be_amended() {
+    if shown.review.phase() == Phase::Finished {
         return;
     }
     state.task.poll();

@@ -3,7 +3,7 @@
 
 use egui::Ui;
 use muster_core::{next_step::NextStep, text::i18n::tr};
-use muster_model::{control::ReviewState, rights::Permission};
+use muster_model::{rights::Permission, snapshot::Phase};
 
 use super::{PageState, ResultPage, ShownReview, crosswalk_reading, sign_off};
 use crate::{
@@ -69,7 +69,7 @@ pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown:
         }
         // For a user who works alone, Discuss isn't in the sidebar. Between reviews, it has no tab
         // for a first check.
-        let is_closed = shown.review.state == ReviewState::Closed;
+        let is_closed = shown.review.phase() == Phase::Finished;
         if (shown.workspace.is_alone() || (is_closed && cx.why_not(Permission::Judge).is_none()))
             && picker::list_entry(ui, false, tr!("agree-checks")).clicked()
         {
@@ -124,7 +124,7 @@ fn offered_routes(
 
 fn may_start_next(cx: &PageContext<'_, PageState>, shown: ShownReview<'_>) -> bool {
     let ShownReview { workspace, review, .. } = shown;
-    review.state == ReviewState::Closed
+    review.phase() == Phase::Finished
         && workspace.current_reviews().iter().any(|it| it.id == review.id)
         && cx.why_not(Permission::OpenReview).is_none()
 }

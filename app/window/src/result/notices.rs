@@ -5,9 +5,9 @@ use muster_core::{
     result::{remarks, sign_off},
     text::{i18n::tr, labels},
 };
-use muster_model::{
-    control::ReviewState,
-    snapshot::signing::{SignOff, SignOffProgress},
+use muster_model::snapshot::{
+    Phase, ReviewKind,
+    signing::{SignOff, SignOffProgress},
 };
 use muster_system::local_time;
 
@@ -28,8 +28,8 @@ pub(super) fn describe_state(shown: ShownReview<'_>) -> String {
             tr!("board-signed-on", day = labels::format_day(local_time::local_day(it.at)))
         }
         _ if progress != SignOffProgress::None => sign_off::describe_progress(signatures),
-        _ if shown.review.state == ReviewState::Closed => tr!("results-finish-done").to_owned(),
-        _ if shown.workspace.is_first_estimate(shown.review) => {
+        _ if shown.review.phase() == Phase::Finished => tr!("results-finish-done").to_owned(),
+        _ if shown.workspace.kind_of(shown.review) == ReviewKind::Estimate => {
             let n = shown.framework.questions().iter().filter(|it| it.scale.is_some()).count();
             tr!("results-estimate-unsigned", n = n)
         }

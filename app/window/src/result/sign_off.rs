@@ -10,7 +10,7 @@ use muster_core::{
 use muster_model::{
     review::{AskToSign, SignOff},
     rights::Permission,
-    snapshot::{reports::ReportVersion, signing::SignOffProgress},
+    snapshot::{Phase, reports::ReportVersion, signing::SignOffProgress},
 };
 
 use super::{
@@ -68,7 +68,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownR
         draw_headline(ui, &panel);
         ui.horizontal_wrapped(|ui| {
             // As the next step, it is on the page.
-            if !shown.review.can_be_amended() && *next_step::find(cx) != NextStep::Sign {
+            if shown.review.phase() == Phase::Finished && *next_step::find(cx) != NextStep::Sign {
                 draw_button(ui, cx, shown);
             }
             let ask = Button::secondary(tr!("results-ask-name")).selected(is_choosing);

@@ -4,7 +4,15 @@ use std::{path::PathBuf, time::Duration};
 
 use egui::{Event, Label, RichText, Ui};
 use muster_base::{ids::WorkspaceId, names::is_same_name};
-use muster_core::{navigation::screen::Screen, setup::{create::{CreateWorkspace, FirstReview}, restore::RestoreSummary}, text::{i18n::tr, labels::capitalize, versions}, use_case::{Outcome, StepReport}};
+use muster_core::{
+    navigation::screen::Screen,
+    setup::{
+        create::{CreateWorkspace, FirstReview},
+        restore::RestoreSummary,
+    },
+    text::{i18n::tr, labels::capitalize, versions},
+    use_case::{Outcome, StepReport},
+};
 use muster_demo::CreateExample;
 
 use super::{PageState, join::is_ticket, restore};
@@ -132,10 +140,12 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     }
     ui.add_space(theme::L);
     form::begin(ui, "welcome");
-    if cx.node_state.workspaces.values().any(|it| {
-        !it.sync.is_example
-            && Some(it.workspace.id) != cx.page_state.welcome.created
-    }) {
+    if cx
+        .node_state
+        .workspaces
+        .values()
+        .any(|it| !it.sync.is_example && Some(it.workspace.id) != cx.page_state.welcome.created)
+    {
         let label = tr!("continue-name");
         text::caption(ui, label);
         field::bare(

@@ -11,10 +11,7 @@ use muster_core::{
     navigation::{self, UserPart, screen::Screen},
     text::i18n::tr,
 };
-use muster_model::{
-    control::ReviewState,
-    snapshot::{Workspace, progress::Progress},
-};
+use muster_model::snapshot::{Phase, Workspace, progress::Progress};
 use muster_system::local_time;
 
 use super::{page_states::ShellContext, status};
@@ -157,20 +154,22 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
         let own = navigation::own_progress(workspace, review);
         let last = workspace.review_before(review).and_then(|it| it.lanes.get(&workspace.me?));
         // Last time's answers stand in until they are sent, so a count would mislead.
-        if review.state == ReviewState::Open
+        if review.phase() == Phase::Collecting
             && own.answered < own.total
             && last.is_some_and(|it| it.submitted.is_some())
         {
             return (!workspace.is_alone()).then(|| tr!("answer-badge-unsent").to_owned());
         }
         count(own)
-    } else if screen == Screen::Collect && review.state == ReviewState::Open {
+    } else if screen == Screen::Collect && review.phase() == Phase::Collecting {
         let roll =
             Roll::new(cx.synced_workspace()?, review, workspace.framework_of(review)?, cx.now);
         count(roll.count_done()).filter(|_| !workspace.is_alone())
-    } else if screen == Screen::Collect && review.can_be_amended() {
+    } else if screen == Screen::Collect && review.phase() != Phase::Finished {
         left(review.late_submissions.len() + workspace.invited_people(review).len())
-    } else if screen == Screen::Discuss && review.state == ReviewState::Revealed {
+    } else if screen == Screen::Discuss
+        && matches!(review.phase(), Phase::Deciding | Phase::Correcting)
+    {
         left(discussion::count_undecided(workspace, review))
     } else if screen == Screen::Result {
         let tier = settled_tier(workspace, review)?;

@@ -9,14 +9,13 @@ use muster_scoring::answer::{
 
 use crate::{
     content::action::MAX_TITLE,
-    control::ReviewState,
     intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{LimitedText, Refusal},
     },
     series::ChangeSettings,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 
 /// Maximum length of a summary, an observation or a next step, in characters. More doesn't fit in
@@ -113,7 +112,7 @@ fn prepare_part(
 fn judged_review(workspace: &Workspace, id: ReviewId) -> Result<&Review, Refusal> {
     let review = workspace.review(id)?;
     workspace.may(Permission::Judge)?;
-    if review.state == ReviewState::Closed { Err(Refusal::ClosedToJudgement) } else { Ok(review) }
+    if review.phase() == Phase::Finished { Err(Refusal::ClosedToJudgement) } else { Ok(review) }
 }
 
 /// Returns `text` with single spaces between its words.

@@ -7,8 +7,7 @@ use muster_base::time::{Date, Timestamp};
 
 use crate::{
     content::{edit::Edit, free_text::FreeTextEdit},
-    control::ReviewState,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 
 /// Longest pause in days that raises no doubt: well above half a year, and below a clock that is
@@ -52,7 +51,7 @@ impl Workspace {
     /// Returns a doubt about the clock if `now` is far from the history of the running review, or
     /// else from the last event.
     pub fn clock_doubt(&self, now: Timestamp) -> Option<ClockDoubt> {
-        if let Some(review) = self.current_review().filter(|it| it.state != ReviewState::Closed) {
+        if let Some(review) = self.current_review().filter(|it| it.phase() != Phase::Finished) {
             return self.doubt_in_review(review, now);
         }
         // A yearly review follows a longer pause.

@@ -15,8 +15,7 @@ use muster_scoring::answer::setting::Setting;
 use super::{Changeset, IntentContext};
 use crate::{
     content::edit::{Edit, GuestEdit},
-    control::ReviewState,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, ReviewKind, Workspace},
 };
 
 /// Returns the due date of a review whose people are asked `today`: two weeks ahead.
@@ -81,17 +80,17 @@ fn asks_newcomer(workspace: &Workspace, review: &Review, dimensions: &[NodeId]) 
         let framework = workspace.framework_of(review);
         framework.is_some_and(|framework| dimensions.iter().any(|it| framework.node(it).is_some()))
     };
-    review.state == ReviewState::Open && (review.assignments.is_empty() || has_any())
+    review.phase() == Phase::Collecting && (review.assignments.is_empty() || has_any())
 }
 
 fn edits_for(context: &IntentContext<'_>, gets_person: impl Fn(&Review) -> bool) -> Vec<Edit> {
     let workspace = context.workspace;
     let mut edits = Vec::new();
     for review in workspace.reviews.values() {
-        if review.state == ReviewState::Closed || !gets_person(review) {
+        if review.phase() == Phase::Finished || !gets_person(review) {
             continue;
         }
-        if workspace.is_first_estimate(review) {
+        if workspace.kind_of(review) == ReviewKind::Estimate {
             let settings = vec![Setting::Baselines(BTreeSet::new())];
             let assessment = review.assessment;
             edits.push(Edit::Set { assessment, review: Some(review.id), settings });
@@ -99,7 +98,7 @@ fn edits_for(context: &IntentContext<'_>, gets_person: impl Fn(&Review) -> bool)
         // A date that passed while the user worked alone was never meant for colleagues.
         let lacks_date = review.due.is_none_or(|due| due <= context.today && workspace.is_alone());
         // A review that is entered afterwards waits for no one.
-        if lacks_date && review.state == ReviewState::Open && review.date.is_none() {
+        if lacks_date && review.phase() == Phase::Collecting && review.date.is_none() {
             edits
                 .push(Edit::SetDue { review: review.id, due: Some(usual_due_date(context.today)) });
         }

@@ -24,7 +24,7 @@ use crate::{
         finding::{FindingRecord, FindingState, Occasion, StateChange},
         summary::ResolvedFinding,
     },
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 
 /// Number of findings up to which format 3 filled the list of a first review.
@@ -49,7 +49,8 @@ pub(crate) fn read_findings(
 ) -> BTreeMap<Name, FindingRecord> {
     let mut records: BTreeMap<Name, FindingRecord> = BTreeMap::new();
     let reviews = series.iter().copied().filter(|it| !it.is_imported());
-    let last_finished = reviews.clone().rfind(|it| !it.can_be_amended()).map(|it| it.ordinal);
+    let last_finished =
+        reviews.clone().rfind(|it| it.phase() == Phase::Finished).map(|it| it.ordinal);
     for review in reviews {
         // A later review has copied or stored those that an old one left open.
         let found = if workspace.may_be_unread(review) && Some(review.ordinal) < last_finished {

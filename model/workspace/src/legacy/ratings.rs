@@ -15,10 +15,7 @@ use muster_scoring::{
     score::{QuestionValue, ScoringInputs, score_review},
 };
 
-use crate::{
-    content::{agreement::Agreement, last_ratings::LastingAgreement},
-    snapshot::{Review, rating::EarlierJudgement},
-};
+use crate::{content::{agreement::Agreement, last_ratings::LastingAgreement}, snapshot::{Review, rating::EarlierJudgement, Phase}};
 
 /// Effect of the findings on the check of an earlier review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,6 +27,11 @@ enum Cap {
 }
 
 impl Review {
+    /// Returns whether it is finished, and its ratings were stored then. Format 3 stored none.
+    pub fn has_signed_copy(&self) -> bool {
+        self.phase() == Phase::Finished && !self.earlier.is_format_3
+    }
+
     /// Returns the questions that format 3 rated above their latest check. Those checks have ended
     /// for good.
     pub fn outgrown_checks(&self, framework: &Framework) -> Vec<NodeId> {

@@ -15,13 +15,12 @@ use muster_scoring::{
 use super::{RevokeInvitation, sharing::Shares};
 use crate::{
     content::edit::{Contact, Edit, GuestEdit},
-    control::ReviewState,
     intent::{Changeset, Intent, IntentContext, check_answer},
     rights::{
         Permission, checked_name,
         refusal::{NamedItem, Refusal},
     },
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 
 /// Adds a member without Muster. A removed guest of this name comes back, with their answers.
@@ -103,7 +102,7 @@ impl Intent for AddGuests {
 }
 
 fn open_reviews(workspace: &Workspace) -> impl Iterator<Item = &Review> {
-    workspace.reviews.values().map(AsRef::as_ref).filter(|it| it.state == ReviewState::Open)
+    workspace.reviews.values().map(AsRef::as_ref).filter(|it| it.phase() == Phase::Collecting)
 }
 
 impl Workspace {

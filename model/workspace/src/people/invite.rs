@@ -14,7 +14,7 @@ use crate::{
         Permission, checked_name,
         refusal::{NamedItem, Refusal},
     },
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 
 /// Holder of a ticket.
@@ -62,7 +62,7 @@ impl Invitee {
                 workspace.members.get(&id).is_some_and(|it| it.guest && it.role == Role::Respondent)
             }
         };
-        is_respondent && workspace.reviews.values().any(|it| it.state == ReviewState::Open)
+        is_respondent && workspace.reviews.values().any(|it| it.phase() == Phase::Collecting)
     }
 
     /// Returns whether a ticket can assign dimensions to them. A further device keeps those of its

@@ -18,7 +18,7 @@ use crate::{
     intent::{Changeset, Intent as _, IntentContext},
     review::Assign,
     rights::{Permission, refusal::Refusal},
-    snapshot::{LaneAccess, LaneView, Review, Workspace},
+    snapshot::{LaneAccess, LaneView, Phase, Review, Workspace},
 };
 
 /// Invites a guest, who keeps their questions.
@@ -42,8 +42,9 @@ impl InviteGuest {
             let terms = CreateTicket::for_device(guest.id).prepare(context)?;
             return Ok((terms, Changeset::default()));
         }
-        let open: Vec<&Review> =
-            assigned_reviews(workspace, guest).filter(|it| it.state == ReviewState::Open).collect();
+        let open: Vec<&Review> = assigned_reviews(workspace, guest)
+            .filter(|it| it.phase() == Phase::Collecting)
+            .collect();
         let nodes = open.iter().filter_map(|it| it.assignments.get(&guest.id)).flatten();
         let nodes: BTreeSet<&NodeId> = nodes.collect();
         let dimensions: Vec<NodeId> = nodes.into_iter().cloned().collect();

@@ -17,9 +17,8 @@ use muster_scoring::framework::{Framework, Node};
 
 use super::area::Area;
 use crate::{
-    control::ReviewState,
     review::Assign,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 
 /// The source of a person's questions.
@@ -60,7 +59,7 @@ impl Review {
     /// Returns whether a new person needs a [`Share`]. A review without assignments asks all
     /// members everything.
     pub fn needs_shares(&self) -> bool {
-        self.state != ReviewState::Closed && !self.assignments.is_empty()
+        self.phase() != Phase::Finished && !self.assignments.is_empty()
     }
 }
 
@@ -69,7 +68,7 @@ impl Workspace {
     /// latest first.
     pub fn reviews_to_share(&self) -> Vec<(&Review, &Framework)> {
         let mut reviews: Vec<_> = self.reviews.values().collect();
-        reviews.retain(|it| it.state == ReviewState::Open && it.needs_shares());
+        reviews.retain(|it| it.phase() == Phase::Collecting && it.needs_shares());
         reviews.sort_by_key(|it| it.opened);
         let latest_first = reviews.into_iter().rev();
         latest_first.filter_map(|it| Some((it.as_ref(), self.framework_of(it)?.as_ref()))).collect()
@@ -83,7 +82,9 @@ impl Workspace {
         newcomers: &[Share],
         own_share: OwnShare,
     ) -> Shares {
-        let late = review.filter(|it| it.state == ReviewState::Revealed && it.needs_shares());
+        let late = review.filter(|it| {
+            matches!(it.phase(), Phase::Deciding | Phase::Correcting) && it.needs_shares()
+        });
         let Some((review, framework)) = late.and_then(|it| Some((it, self.framework_of(it)?)))
         else {
             return self.share_out_replacing(None, newcomers, own_share);
@@ -150,7 +151,7 @@ impl Workspace {
         let mut changes = vec![Assign::exactly(review, member, sharing.to_nodes(&questions))];
         sharing.others.push(questions);
         let own = sharing.own_questions(OwnShare::Usual);
-        if review.state == ReviewState::Open && !sharing.own.is_empty() && own != sharing.own {
+        if review.phase() == Phase::Collecting && !sharing.own.is_empty() && own != sharing.own {
             changes.extend(self.reassign_user(review, sharing.to_nodes(&own)));
         }
         changes

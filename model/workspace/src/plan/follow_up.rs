@@ -20,7 +20,7 @@ use crate::{
         Permission,
         refusal::{LimitedText, Refusal},
     },
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 
 /// Records that a routine was done, or corrects the figure of that day. The latest completion sets
@@ -208,7 +208,7 @@ impl Intent for RecordUpdate {
         let workspace = context.workspace;
         workspace.may(Permission::ChangePlan)?;
         let review = workspace.review(self.0)?;
-        if review.can_be_amended() {
+        if review.phase() != Phase::Finished {
             return Err(Refusal::NotFinished);
         }
         let mut dossiers = (*workspace.reports.heads).clone();

@@ -11,10 +11,9 @@ use muster_scoring::{
 };
 
 use crate::{
-    control::ReviewState,
     document::{ConflictContent, ConflictingValue},
     snapshot::{
-        LaneAccess, LaneView, Review, Workspace,
+        LaneAccess, LaneView, Phase, Review, Workspace,
         conflict::{Conflict, ConflictSubject, FixedConflict, RivalEdit, RivalEdits, SharedValue},
     },
 };
@@ -30,7 +29,7 @@ impl Workspace {
     /// Answers of guests are included for facilitators and owners.
     pub fn conflicts(&self) -> Vec<Conflict> {
         let mut reviews: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
-        reviews.retain(|it| it.state != ReviewState::Closed);
+        reviews.retain(|it| it.phase() != Phase::Finished);
         reviews.sort_by_key(|it| std::cmp::Reverse((it.ordinal, it.id)));
         let mut out: Vec<Conflict> =
             reviews.into_iter().flat_map(|it| self.conflicts_in(it)).collect();
@@ -44,7 +43,7 @@ impl Workspace {
     /// [`Self::conflicts`] leaves these out, because the answers are hidden until the reveal. Only
     /// those members can resolve them.
     pub fn hidden_conflicts(&self) -> Vec<(ReviewId, MemberId)> {
-        let open = self.reviews.values().filter(|it| it.state == ReviewState::Open);
+        let open = self.reviews.values().filter(|it| it.phase() == Phase::Collecting);
         let blind = open.filter(|it| it.is_secret());
         let all = blind.flat_map(|review| {
             review.members_with_conflicts().into_iter().map(|member| (review.id, member))
@@ -57,7 +56,10 @@ impl Workspace {
     /// Only an agreed answer can still settle such a question. Questions that have one are left
     /// out.
     pub fn fixed_conflicts(&self) -> Vec<FixedConflict> {
-        let revealed = self.reviews.values().filter(|it| it.state == ReviewState::Revealed);
+        let revealed = self
+            .reviews
+            .values()
+            .filter(|it| matches!(it.phase(), Phase::Deciding | Phase::Correcting));
         let lanes = revealed.flat_map(|review| review.lanes.values().map(move |it| (review, it)));
         let conflicts = lanes.map(|(review, lane)| {
             let agreed = &review.dossier.agreed;
@@ -82,7 +84,7 @@ impl Workspace {
             LaneAccess::Readable => !review.is_secret() || self.may_record_for(lane.member),
             LaneAccess::Sealed => false,
         };
-        let lanes = review.lanes.values().filter(|_| review.state == ReviewState::Open);
+        let lanes = review.lanes.values().filter(|_| review.phase() == Phase::Collecting);
         for lane in lanes.filter(is_shown) {
             let member = lane.member;
             let subject = if self.is_guest(member) {
@@ -126,7 +128,7 @@ impl Workspace {
                 rivals.push(RivalEdits { assessment, values: values.collect() });
             }
         }
-        for review in self.reviews.values().filter(|it| it.can_be_amended()) {
+        for review in self.reviews.values().filter(|it| it.phase() != Phase::Finished) {
             let ReviewSettings { baselines, facts, targets, judgement, .. } = &review.settings;
             rivals.extend(baselines.iter().filter_map(|it| {
                 rival_settings(review, it, |names| Setting::Baselines(names.unwrap_or_default()))

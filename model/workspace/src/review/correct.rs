@@ -9,6 +9,7 @@ use crate::{
         Permission,
         refusal::{LONGEST_NAME, LimitedText, Refusal},
     },
+    snapshot::Phase,
 };
 
 /// Begins the next version of a review. It keeps the answers, the day and the place in the series,
@@ -55,7 +56,7 @@ pub struct DiscardCorrection(pub ReviewId);
 impl Intent for DiscardCorrection {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         context.workspace.may(Permission::OpenReview)?;
-        if !context.workspace.review(self.0)?.is_being_corrected() {
+        if context.workspace.review(self.0)?.phase() != Phase::Correcting {
             return Err(Refusal::NothingToDiscard);
         }
         Ok(Changeset::new(context, vec![Edit::DiscardCorrection(self.0)])

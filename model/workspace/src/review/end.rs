@@ -8,7 +8,7 @@ use crate::{
     control::{ReviewState, fold::RejectReason},
     intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
-    snapshot::{Review, Workspace, amendments::LateRemedy},
+    snapshot::{Phase, Review, Workspace, amendments::LateRemedy},
 };
 
 /// Shows all answers to all members, and fixes the answers that count. In a review without secrecy
@@ -110,7 +110,7 @@ fn unfinished_answers(workspace: &Workspace, review: &Review) -> Vec<Caution> {
     let requests = review.lanes.keys().filter_map(|it| workspace.request_of(*it));
     invited.extend(requests.map(|it| it.name.clone()));
     let mut cautions = Vec::from_iter(about(invited, Caution::StillInvited));
-    if review.state == ReviewState::Open {
+    if review.phase() == Phase::Collecting {
         cautions.extend(incomplete_submissions(workspace, review));
         cautions.extend(about(review.members_with_conflicts(), Caution::UndecidedAnswers));
     }

@@ -5,10 +5,9 @@ use muster_base::time::Date;
 use super::OpenReview;
 use crate::{
     content::edit::Edit,
-    control::ReviewState,
     intent::{Changeset, Intent, IntentContext},
     rights::refusal::Refusal,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 
 /// Number of days for which the answers of a finished review are recent enough to count in the next
@@ -37,7 +36,7 @@ impl Intent for ExtendReview {
 impl Workspace {
     /// Returns whether `review` is the last of its series, and was finished recently.
     pub fn can_extend(&self, review: &Review, today: Date) -> bool {
-        review.state == ReviewState::Closed
+        review.phase() == Phase::Finished
             && !review.is_imported()
             && self.review_after(review).is_none()
             && today.days_since_epoch() - review.as_of.days_since_epoch() <= RECENT_DAYS

@@ -9,13 +9,13 @@ use super::{
 };
 use crate::{
     content::edit::Edit,
-    control::{MAX_NOTE, ReviewState},
+    control::MAX_NOTE,
     intent::{Caution, Changeset, Intent, IntentContext},
     rights::{
         Permission,
         refusal::{LimitedText, Refusal},
     },
-    snapshot::{Review, Workspace, basis::deciding_essentials, checks::CheckReason},
+    snapshot::{Phase, Review, Workspace, basis::deciding_essentials, checks::CheckReason},
 };
 
 /// Signs the result and the plan that the snapshot shows, and closes the review. Other members can still sign
@@ -74,7 +74,7 @@ impl FinishReview {
 
         let marked = workspace.marked_devices_in(review).first().map(|it| it.mark.member);
         let mut awaited = workspace.awaited_members(review);
-        awaited.retain(|it| workspace.me != Some(*it) && review.state == ReviewState::Open);
+        awaited.retain(|it| workspace.me != Some(*it) && review.phase() == Phase::Collecting);
         awaited.retain(|it| workspace.request_of(*it).is_none());
         Ok(Changeset::new(context, edits)
             .expecting_plan(workspace, workspace.planned_in(review))

@@ -6,8 +6,8 @@ use muster_base::{
 };
 
 use crate::{
-    control::{Invite, JoinRequest, ReviewState, op::Role},
-    snapshot::{Review, Workspace},
+    control::{Invite, JoinRequest, op::Role},
+    snapshot::{Phase, Review, Workspace},
 };
 
 impl Workspace {
@@ -35,7 +35,7 @@ impl Workspace {
         let mut names = Vec::new();
         let Some(framework) = self.framework_of(review) else { return names };
         for invite in self.invites.values() {
-            let is_for_review = review.state != ReviewState::Closed
+            let is_for_review = review.phase() != Phase::Finished
                 && invite.member.is_none()
                 && invite.role >= Role::Respondent
                 && invite.expires > review.opened
@@ -44,7 +44,7 @@ impl Workspace {
                 continue;
             }
             let mut waiting = self.requests.values().filter(|it| it.invite == invite.id).peekable();
-            if review.state == ReviewState::Open
+            if review.phase() == Phase::Collecting
                 && self.awaits_newcomer(invite)
                 && waiting.peek().is_none()
                 && !self.requests.values().any(|request| {

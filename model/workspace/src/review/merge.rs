@@ -15,11 +15,11 @@ use super::{
 };
 use crate::{
     content::{edit::Edit, free_text::UnclearLine},
-    control::{Member, ReviewState},
+    control::Member,
     intent::{Changeset, Intent, IntentContext},
     review::SubmitAfterSaving,
     rights::{Permission, refusal::Refusal},
-    snapshot::{LaneAccess, LaneView, Review, Workspace},
+    snapshot::{LaneAccess, LaneView, Phase, Review, Workspace},
 };
 
 /// Copies the user's answers from one review into its twin.
@@ -45,7 +45,7 @@ impl Workspace {
     /// Returns each collecting review that was opened again with the same title, questions and
     /// secrecy.
     pub fn duplicate_reviews(&self) -> Vec<MergeReviews> {
-        let open = || self.reviews.values().filter(|it| it.state == ReviewState::Open);
+        let open = || self.reviews.values().filter(|it| it.phase() == Phase::Collecting);
         let pairs = open().filter_map(|duplicate| {
             let twins = open().filter(|it| {
                 it.secrecy == duplicate.secrecy

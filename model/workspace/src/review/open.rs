@@ -17,7 +17,7 @@ use crate::{
         refusal::{NamedItem, Refusal},
     },
     series::{CreateAssessment, Migrate},
-    snapshot::{Review, Workspace},
+    snapshot::{Review, ReviewKind, Workspace},
 };
 
 /// The assessment that a new review belongs to. If it doesn't exist yet, it is written in the same
@@ -139,7 +139,10 @@ impl OpenReview {
     /// Returns the first estimate with work in it that has to be continued in place of this review.
     pub fn estimate_to_continue<'a>(&self, workspace: &'a Workspace) -> Option<&'a Review> {
         let last = self.assessment.last_review(workspace)?;
-        if self.date.is_none() && workspace.is_first_estimate(last) && workspace.has_work(last) {
+        if self.date.is_none()
+            && workspace.kind_of(last) == ReviewKind::Estimate
+            && workspace.has_work(last)
+        {
             Some(last)
         } else {
             None

@@ -10,7 +10,7 @@ use crate::{
         Permission,
         refusal::{NamedItem, Refusal},
     },
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 
 /// Hides a review on every device, with its answers, agreed answers and comments. Actions stay, and
@@ -51,8 +51,8 @@ impl Workspace {
         // Answers to a duplicate may arrive after its removal. It comes back, so that they can be
         // merged too.
         let twin = self.reviews.get(&self.replacement_of(id));
-        let can_merge = removed.state == ReviewState::Open
-            && twin.is_some_and(|it| it.state == ReviewState::Open);
+        let can_merge = removed.phase() == Phase::Collecting
+            && twin.is_some_and(|it| it.phase() == Phase::Collecting);
         if self.has_review(removed.assessment, &removed.title) && !can_merge {
             return Err(Refusal::name_taken(NamedItem::Review, &removed.title));
         }

@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use crate::{
     control::ReviewState,
-    snapshot::{Review, Workspace, findings::WORST_GAPS},
+    snapshot::{Phase, Review, Workspace, findings::WORST_GAPS},
 };
 
 /// Number of levels between two answers from which they are always worth a talk.
@@ -73,7 +73,7 @@ impl Workspace {
     /// by an earlier agreement that no answer bears out.
     pub fn stake_of_lasting_agreement(&self, review: &Review, question: &NodeId) -> Option<Stake> {
         review.earlier_agreement(question)?;
-        if review.state == ReviewState::Open {
+        if review.phase() == Phase::Collecting {
             return None;
         }
         if self.is_lead_judgement(review, question) {
@@ -122,7 +122,7 @@ impl Review {
             outcome.how.source,
             ValueSource::OpenQuestion | ValueSource::MedianOfNumbers(_)
         );
-        if !is_scored || self.state == ReviewState::Open || self.is_imported() || self.sealed {
+        if !is_scored || self.phase() == Phase::Collecting || self.is_imported() || self.sealed {
             return None;
         }
         let answers: Vec<_> = self

@@ -5,8 +5,8 @@ use muster_scoring::answer::Answer;
 
 use super::{Permission, refusal::Refusal};
 use crate::{
-    control::{Member, ReviewState, fold::RejectReason, op::Role},
-    snapshot::{Review, Workspace, conflict::ConflictSubject},
+    control::{Member, fold::RejectReason, op::Role},
+    snapshot::{Phase, Review, Workspace, conflict::ConflictSubject},
 };
 
 impl Member {
@@ -90,7 +90,7 @@ impl Workspace {
         let has_late = lane.is_some_and(|it| !it.late.is_empty() || it.drafts.is_some());
         let is_recorded = self.counts_at_once(review)
             && lane.is_some_and(|lane| lane.submitted.is_none() && !lane.answers.is_empty());
-        let has_effect = review.state == ReviewState::Open || has_late || is_recorded;
+        let has_effect = review.phase() == Phase::Collecting || has_late || is_recorded;
         if has_effect { Ok(()) } else { Err(Refusal::AnsweringEnded) }
     }
 
@@ -101,7 +101,7 @@ impl Workspace {
         guest: Option<MemberId>,
     ) -> Result<(), Refusal> {
         self.may(Permission::Answer(review, guest))?;
-        let is_open = self.unclosed_review(review)?.state == ReviewState::Open;
+        let is_open = self.unclosed_review(review)?.phase() == Phase::Collecting;
         if is_open { Ok(()) } else { Err(Refusal::AnswersFixed) }
     }
 
@@ -140,6 +140,6 @@ impl Workspace {
     /// Returns whether answers that the user gives or records in `review` count at once, although
     /// collecting has ended.
     pub fn counts_at_once(&self, review: &Review) -> bool {
-        review.state == ReviewState::Revealed && self.is_facilitating()
+        matches!(review.phase(), Phase::Deciding | Phase::Correcting) && self.is_facilitating()
     }
 }

@@ -5,8 +5,7 @@ use muster_scoring::answer::setting::Setting;
 
 use crate::{
     content::edit::Edit,
-    control::ReviewState,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 
 impl Workspace {
@@ -17,7 +16,7 @@ impl Workspace {
     pub fn closed_review_affected(&self, edit: &Edit) -> Option<&Review> {
         let closed = |id: &ReviewId| {
             let review = self.reviews.get(id)?;
-            (review.state == ReviewState::Closed).then_some(review.as_ref())
+            (review.phase() == Phase::Finished).then_some(review.as_ref())
         };
         if let Edit::Answer { review, .. }
         | Edit::Agree { review, .. }
@@ -40,6 +39,6 @@ impl Workspace {
     /// scores depend on them.
     pub fn has_frozen_targets(&self, review: &Review) -> bool {
         let uses_targets = self.framework_of(review).is_some_and(|it| it.counts_targets());
-        review.state == ReviewState::Closed && uses_targets
+        review.phase() == Phase::Finished && uses_targets
     }
 }

@@ -6,8 +6,7 @@ use muster_scoring::framework::Framework;
 use super::{Permission, refusal::Refusal};
 use crate::{
     content::action::{Action, PlanError},
-    control::ReviewState,
-    snapshot::Workspace,
+    snapshot::{Phase, Workspace},
 };
 
 impl Workspace {
@@ -36,7 +35,7 @@ impl Workspace {
 
     pub(super) fn check_baselines_open(&self, review: Option<ReviewId>) -> Result<(), Refusal> {
         match review {
-            Some(id) if self.review(id)?.state == ReviewState::Closed => {
+            Some(id) if self.review(id)?.phase() == Phase::Finished => {
                 Err(Refusal::ClosedToSettings)
             }
             Some(_) | None => Ok(()),

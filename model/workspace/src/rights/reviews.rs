@@ -12,7 +12,7 @@ use crate::{
         fold::RejectReason,
         op::{RenameTarget, Role, Secrecy},
     },
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 
 impl Workspace {
@@ -63,7 +63,7 @@ impl Workspace {
     /// Late answers can be accepted from the reveal until the closing.
     pub(super) fn check_amendable(&self, id: ReviewId) -> Result<(), Refusal> {
         let review = self.unclosed_review(id)?;
-        if review.state == ReviewState::Open {
+        if review.phase() == Phase::Collecting {
             return Err(RejectReason::NotRevealed.into());
         }
         Ok(())
@@ -74,7 +74,7 @@ impl Workspace {
             return Ok(());
         }
         let review = self.review(id)?;
-        if review.state == ReviewState::Closed {
+        if review.phase() == Phase::Finished {
             Ok(())
         } else {
             Err(Refusal::NotClosed { title: review.title.clone() })
@@ -83,7 +83,7 @@ impl Workspace {
 
     pub(super) fn check_correctable(&self, id: ReviewId) -> Result<(), Refusal> {
         let review = self.review(id)?;
-        if review.can_be_amended() {
+        if review.phase() != Phase::Finished {
             Err(Refusal::NothingToCorrect)
         } else if review.sealed {
             Err(Refusal::SealedToSign)
@@ -135,7 +135,7 @@ impl Workspace {
         let is_asked = sign_off.is_some_and(|(it, me)| it.asked.contains_key(&me));
         if !is_asked && role < Role::Facilitator {
             Err(Refusal::RoleTooLow(Permission::SignOff(id)))
-        } else if review.state != ReviewState::Closed {
+        } else if review.phase() != Phase::Finished {
             Err(Refusal::NotFinished)
         } else if review.sealed {
             Err(Refusal::SealedToSign)

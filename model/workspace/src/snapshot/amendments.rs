@@ -4,8 +4,8 @@
 use muster_base::ids::MemberId;
 use muster_scoring::answer::AnswerState;
 
-use super::{LaneAccess, LaneView, Review, Workspace};
-use crate::control::{ReviewState, op::Role};
+use super::{LaneAccess, LaneView, Phase, Review, Workspace};
+use crate::control::op::Role;
 
 /// Next step towards counting a member's late answers, for this device's member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -20,13 +20,6 @@ pub enum LateRemedy {
     AwaitAcceptance,
 }
 
-impl Review {
-    /// Returns whether the review isn't finished.
-    pub fn can_be_amended(&self) -> bool {
-        self.state != ReviewState::Closed
-    }
-}
-
 impl Workspace {
     /// Returns the next step towards counting the late answers of `member`; `None` if there are
     /// none, or they can't count any more. Accepting a guest's answers also submits them.
@@ -36,7 +29,7 @@ impl Workspace {
         let has_late = review.lanes.get(&member).is_some_and(|it| {
             !it.late.is_empty() || it.drafts.is_some() && review.revealed.is_some()
         });
-        if !review.can_be_amended() || !(is_submitted || has_late && is_present) {
+        if review.phase() == Phase::Finished || !(is_submitted || has_late && is_present) {
             return None;
         }
         Some(if is_submitted || self.is_guest(member) {
@@ -57,7 +50,9 @@ impl Workspace {
             it.access == LaneAccess::Sealed || answers.any(AnswerState::is_given)
         };
         let mut reviews: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
-        reviews.retain(|it| it.can_be_amended() && it.lanes.get(&member).is_some_and(has_answers));
+        reviews.retain(|it| {
+            it.phase() != Phase::Finished && it.lanes.get(&member).is_some_and(has_answers)
+        });
         reviews.sort_by_key(|it| it.ordinal);
         reviews
     }

@@ -11,7 +11,7 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{Review, Workspace};
+use super::{Phase, Review, Workspace};
 use crate::content::check::{CheckLog, CheckPlace};
 
 /// Maximum number of suggestions: about a day's work.
@@ -49,8 +49,9 @@ impl Workspace {
     /// Returns the place of a check that is made while `review` is shown, and the assessment that
     /// stores it. It counts in `review`; if that is finished, in the next one that isn't.
     pub fn place_for_check(&self, review: &Review) -> (AssessmentId, CheckPlace) {
-        let review = if review.can_be_amended() { review } else { self.newest_review(review) };
-        if review.can_be_amended() {
+        let review =
+            if review.phase() != Phase::Finished { review } else { self.newest_review(review) };
+        if review.phase() != Phase::Finished {
             (review.assessment, CheckPlace::during(review.id))
         } else {
             (self.planned_in(review), CheckPlace::after(review.id))

@@ -11,8 +11,8 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{Review, Workspace};
-use crate::control::{Assessment, ReviewState};
+use super::{Phase, Review, Workspace};
+use crate::control::Assessment;
 
 /// Reason why a review isn't taken along.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -42,7 +42,7 @@ impl Workspace {
         all.sort_by_key(|it| (it.as_of, it.ordinal));
         let mut taken = Continuation::default();
         for review in all {
-            if review.state != ReviewState::Closed {
+            if review.phase() != Phase::Finished {
                 taken.left_behind.push((review, LeftBehind::Unfinished));
             } else if !review.has_complete_result() {
                 taken.left_behind.push((review, LeftBehind::Incomplete));

@@ -9,11 +9,6 @@ impl Review {
     pub fn version(&self) -> usize {
         self.corrections.len().saturating_add(1)
     }
-
-    /// Returns whether the current version is a correction that is neither signed nor closed.
-    pub fn is_being_corrected(&self) -> bool {
-        !self.corrections.is_empty() && self.can_be_amended()
-    }
 }
 
 impl Workspace {

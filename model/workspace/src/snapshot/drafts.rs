@@ -15,12 +15,9 @@ use muster_base::{
 use muster_scoring::answer::{Answer, AnswerState, AnswerVersion};
 use serde::{Deserialize, Serialize};
 
-use super::{LaneAccess, LaneView, Review, Workspace, progress::Progress};
+use super::{LaneAccess, LaneView, Phase, Review, Workspace, progress::Progress};
 use crate::{
-    control::{
-        ReviewState,
-        op::{Role, Secrecy},
-    },
+    control::op::{Role, Secrecy},
     document::answer_free_text::has_any_text,
 };
 
@@ -187,7 +184,7 @@ impl Workspace {
 
     /// Returns whether the user has drafts in `review` that can still be sent.
     pub fn has_drafts(&self, review: &Review) -> bool {
-        review.state != ReviewState::Closed
+        review.phase() != Phase::Finished
             && self.me.and_then(|me| review.lanes.get(&me)).is_some_and(|it| it.drafts.is_some())
     }
 

@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use super::{Review, Workspace};
+use super::{Review, ReviewKind, Workspace};
 
 /// Id of the baseline that is a framework's short form.
 pub const SHORT_FORM: &str = "short";
@@ -19,18 +19,10 @@ impl Review {
 }
 
 impl Workspace {
-    /// Returns whether `review` is a first estimate that was never finished.
-    pub fn is_first_estimate(&self, review: &Review) -> bool {
-        review.can_be_amended()
-            && !review.is_being_corrected()
-            && review.is_short_form()
-            && self.review_before(review).is_none()
-    }
-
     /// Returns `review` with the questions that it asks once another person takes part.
     pub fn as_team_review(&self, review: &Arc<Review>) -> Arc<Review> {
         let mut review = Arc::clone(review);
-        if self.is_first_estimate(&review) {
+        if self.kind_of(&review) == ReviewKind::Estimate {
             Arc::make_mut(&mut review).settings.baselines = None;
         }
         review
@@ -39,7 +31,7 @@ impl Workspace {
     /// Returns whether `review` is a first estimate in which other people already have questions,
     /// as 0.4.0 allowed.
     pub fn is_team_estimate(&self, review: &Review) -> bool {
-        self.is_first_estimate(review)
+        self.kind_of(review) == ReviewKind::Estimate
             && (review.lanes.keys().any(|it| Some(*it) != self.me)
                 || !self.invited_people(review).is_empty())
     }

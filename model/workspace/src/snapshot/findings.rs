@@ -28,7 +28,7 @@ use muster_scoring::{
     score::ScoringInputs,
 };
 
-use super::{Review, Workspace};
+use super::{Phase, Review, ReviewKind, Workspace};
 use crate::{
     content::{
         action::{
@@ -38,7 +38,6 @@ use crate::{
         check::{CheckLog, CheckOutcome, LoggedCheck},
         finding::{FindingEntry, FindingField, FindingRecord, FindingState, Occasion, StateChange},
     },
-    control::ReviewState,
     legacy,
 };
 
@@ -331,7 +330,7 @@ impl Workspace {
     /// previous one stands in.
     pub fn rated_review<'a>(&'a self, review: &'a Review) -> Option<&'a Review> {
         let is_shared = !review.hides_answers() && review.has_complete_result();
-        let is_unanswered = review.state == ReviewState::Open
+        let is_unanswered = review.phase() == Phase::Collecting
             && review.inputs.as_ref().is_none_or(|it| it.answers.is_empty());
         if is_shared && !is_unanswered {
             return Some(review);
@@ -353,7 +352,7 @@ impl Workspace {
                 && !it.hides_answers()
                 && it.has_complete_result()
                 && it.has_own_ratings()
-                && !self.is_first_estimate(it)
+                && self.kind_of(it) != ReviewKind::Estimate
         });
         all
     }
@@ -476,7 +475,7 @@ impl FindingList<'_> {
             day,
             by,
             review: self.newest.id,
-            is_after_review: !self.newest.can_be_amended(),
+            is_after_review: self.newest.phase() == Phase::Finished,
             check: None,
         }
     }

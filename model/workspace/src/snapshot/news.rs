@@ -8,10 +8,10 @@ use muster_base::{
     time::Date,
 };
 
-use super::{Review, Workspace};
+use super::{Phase, Review, Workspace};
 use crate::{
     content::action::{Action, ActionAssignee},
-    control::{Member, ReviewState},
+    control::Member,
 };
 
 /// The reports of the members' other devices. The node fills it in.
@@ -30,7 +30,7 @@ impl Workspace {
         let cards = self.members.get(&member).into_iter().flat_map(Member::own_devices);
         let mut devices: Vec<DeviceId> = cards.map(|it| it.device).collect();
         devices.retain(|device| {
-            review.state != ReviewState::Closed
+            review.phase() != Phase::Finished
                 && self.news.unsent.get(device).is_some_and(|it| it.contains(&review.id))
         });
         devices

@@ -18,7 +18,7 @@ use muster_base::{
 };
 use muster_scoring::answer::judgement::Severity;
 
-use super::{Review, ReviewContent, Workspace, signing::SignOff};
+use super::{Phase, Review, ReviewContent, Workspace, signing::SignOff};
 use crate::{
     content::{
         action::{ActionPlan, SavedUpdate},
@@ -116,7 +116,7 @@ impl Workspace {
     pub fn is_overtaken(&self, review: &Review) -> bool {
         self.reviews.values().any(|it| {
             it.ordinal > review.ordinal
-                && (!it.can_be_amended() || it.is_being_corrected())
+                && (it.phase() == Phase::Finished || it.phase() == Phase::Correcting)
                 && self.is_in_series(review, it.assessment)
         })
     }
@@ -150,14 +150,14 @@ impl Workspace {
                 workspace.hide_later_results(review);
                 shown.past = Some(report.clone());
             }
-            ReportVersion::Today if review.is_being_corrected() => {
+            ReportVersion::Today if review.phase() == Phase::Correcting => {
                 if self.review_after(review).is_some() {
                     workspace.drop_reviews(review, |it| it.ordinal > review.ordinal);
                     shown.checks = workspace.keep_list_of(self, review, review.version() - 1);
                     shown.is_fixed = true;
                 }
             }
-            ReportVersion::Today if review.can_be_amended() => {}
+            ReportVersion::Today if review.phase() != Phase::Finished => {}
             ReportVersion::Today => workspace.hide_later_results(review),
             ReportVersion::RatingsAlone => {
                 let mut plan = ActionPlan::default();
@@ -178,7 +178,7 @@ impl Workspace {
     /// Returns the workspace with the list that `review` was signed with, and today's texts; `None`
     /// unless a later review is finished. Its Result shows that.
     pub fn with_signed_list(&self, review: &Review) -> Option<Self> {
-        if review.can_be_amended() || !self.is_overtaken(review) {
+        if review.phase() != Phase::Finished || !self.is_overtaken(review) {
             return None;
         }
         let mut workspace = self
@@ -253,7 +253,7 @@ impl Workspace {
 
     /// Puts version `number` of `review` in its place, with its signatures.
     fn restore_version(&mut self, review: &Review, number: usize) -> Option<()> {
-        if number == review.version() && !review.can_be_amended() {
+        if number == review.version() && review.phase() == Phase::Finished {
             return self.covering_signature(review).map(drop);
         }
         let mut signed = self.signed_version(review, number)?.clone();

@@ -13,10 +13,10 @@ use muster_base::{
 };
 use muster_scoring::answer::Answer;
 
-use super::{Review, Workspace};
+use super::{Phase, Review, Workspace};
 use crate::{
     content::action::{FollowUpKey, FollowUpValue, ReviewInterval},
-    control::{Assessment, ReviewState},
+    control::Assessment,
     editions::{self, QuestionChange},
 };
 
@@ -68,7 +68,7 @@ impl Workspace {
             later.ordinal > review.ordinal
                 && other.is_some_and(|it| self.is_same_series(assessment, it))
         };
-        if review.state == ReviewState::Open || self.reviews.values().any(|it| follows(it)) {
+        if review.phase() == Phase::Collecting || self.reviews.values().any(|it| follows(it)) {
             return None;
         }
         let due =
@@ -99,7 +99,7 @@ impl Workspace {
         let is_earlier = |earlier: &&Review| {
             let other = self.assessments.get(&earlier.assessment);
             // A review that two facilitators started separately isn't its own predecessor.
-            let is_duplicate = earlier.state == ReviewState::Open
+            let is_duplicate = earlier.phase() == Phase::Collecting
                 && self.repeats(review, earlier.assessment, &earlier.title);
             earlier.ordinal < review.ordinal
                 && !is_duplicate

@@ -23,9 +23,9 @@ use muster_scoring::{
 };
 
 use super::{
-    LaneAccess, LaneView, QuestionHistory, Review, ReviewContent, Workspace, collect_answers,
+    LaneAccess, LaneView, Phase, QuestionHistory, Review, ReviewContent, Workspace, collect_answers,
 };
-use crate::control::{ReviewState, Visibility};
+use crate::control::Visibility;
 pub use interviews::{for_respondent, has_private_text, is_from_interview, lacks_free_text};
 
 /// Reason why other people's answers are missing from a review.
@@ -164,7 +164,7 @@ fn should_answer_first(workspace: &Workspace, review: &Review) -> bool {
         it.access == LaneAccess::Readable && !(it.answers.is_empty() && it.notes.is_empty())
     };
     is_early
-        && review.state == ReviewState::Open
+        && review.phase() == Phase::Collecting
         && is_asked
         && !has_submitted()
         && review.lanes.values().any(has_answers)

@@ -1,6 +1,6 @@
 //! Prints a question and the respondent's answer.
 
-use muster_core::{brief, text::labels, collect::late::mark as late_mark};
+use muster_core::{brief, collect::late::mark as late_mark, text::labels};
 use muster_model::editions::QuestionChange;
 use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},

@@ -2,9 +2,8 @@
 
 use muster_core::text::labels;
 use muster_model::{
-    control::ReviewState,
     review::{CorrectReview, DiscardCorrection},
-    snapshot::Review,
+    snapshot::{Phase, Review},
 };
 use serde_json::json;
 
@@ -46,7 +45,8 @@ pub(super) async fn run(
     let workspace = &synced.workspace;
     let wanted = args.which.as_deref().or(session.review_name());
     let Some(reason) = args.reason else {
-        let review = find::review_for_step(workspace, wanted, Review::is_being_corrected)?;
+        let review =
+            find::review_for_step(workspace, wanted, |it| it.phase() == Phase::Correcting)?;
         session.apply(&DiscardCorrection(review.id), args.yes.into()).await?;
         let version = review.corrections.len();
         out.line(format!(
@@ -61,7 +61,7 @@ pub(super) async fn run(
     let version = review.version() + 1;
     out.line(format!("Started version {version} of {title}. It is a draft until it is signed."))?;
     out.note("Change what was wrong, then use `muster review finish`.")?;
-    if workspace.reviews.values().any(|it| it.id != review.id && it.state != ReviewState::Closed) {
+    if workspace.reviews.values().any(|it| it.id != review.id && it.phase() != Phase::Finished) {
         out.note(format!(
             "Another review is unfinished, so add --review \"{}\" to each command.",
             review.title

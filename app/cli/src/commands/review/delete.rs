@@ -1,7 +1,10 @@
 //! `muster review delete`.
 
 use muster_core::text::labels;
-use muster_model::{control::ReviewState, review::RemoveReview, snapshot::Review};
+use muster_model::{
+    review::RemoveReview,
+    snapshot::{Phase, Review},
+};
 use serde_json::json;
 
 use crate::{
@@ -29,7 +32,7 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
-    let is_open = |it: &Review| it.state != ReviewState::Closed;
+    let is_open = |it: &Review| it.phase() != Phase::Finished;
     let wanted = args.which.as_deref().or(session.review_name());
     let review = find::review_for_step(workspace, wanted, is_open)?;
     if wanted.is_none() && !is_open(&review) {

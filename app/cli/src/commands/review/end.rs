@@ -1,7 +1,7 @@
 //! `muster review end`.
 
 use muster_core::text::labels;
-use muster_model::{control::ReviewState, review::Reveal};
+use muster_model::{review::Reveal, snapshot::Phase};
 use serde_json::json;
 
 use crate::{
@@ -25,7 +25,7 @@ pub(super) async fn run(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let context = session.selected_review_preferring(|it| it.state == ReviewState::Open)?;
+    let context = session.selected_review_preferring(|it| it.phase() == Phase::Collecting)?;
     note_unclear_lines(&context, out)?;
     note_older_devices(&context.synced, out)?;
     let review = &context.review;

@@ -7,7 +7,10 @@ use muster_core::{
     result::finish::SignAndFinish,
     text::{i18n::tr, labels},
 };
-use muster_model::{content::action::ReviewInterval, snapshot::Review};
+use muster_model::{
+    content::action::ReviewInterval,
+    snapshot::{Phase, Review},
+};
 use muster_report::profile::{self, ProfileText};
 use muster_sync::node::state::NodeState;
 use muster_system::local_time;
@@ -45,8 +48,9 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     // The signature covers all answers.
-    let context =
-        session.selected_review_preferring(Review::can_be_amended)?.read_early(UserConsent::Given);
+    let context = session
+        .selected_review_preferring(|it| it.phase() != Phase::Finished)?
+        .read_early(UserConsent::Given);
     let workspace = context.workspace();
     crate::shared::answer::replies::note_unclear_lines(&context, out)?;
     note_older_devices(&context.synced, out)?;
@@ -69,7 +73,7 @@ pub(super) async fn run(
     let workspace = finished.workspace();
     let review = &finished.review;
     out.line(describe_headline(workspace, review))?;
-    if review.can_be_amended() {
+    if review.phase() != Phase::Finished {
         return Err(Failure::decision(
             tr!("results-finish-result-moved"),
             "Look at `muster result`, then finish again",

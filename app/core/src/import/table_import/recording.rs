@@ -14,10 +14,9 @@ use muster_formats::answers::{
 };
 use muster_model::{
     content::edit::Contact,
-    control::ReviewState,
     people::ImportGuest,
     review::{Assign, GuestSource, ImportReplies, RecordAnswers, SheetOrigin},
-    snapshot::{Review, Workspace, progress::Progress},
+    snapshot::{Phase, Review, Workspace, progress::Progress},
 };
 use muster_scoring::answer::{Answer, AnswerRoute, Recording};
 use muster_system::local_time;
@@ -337,7 +336,7 @@ impl TableImport {
             let review = self.fitting_review()?;
             let member = person.member?;
             let is_own = Some(member) == self.context.me().map(|it| it.id);
-            if is_own || review.assignments.is_empty() || review.state != ReviewState::Open {
+            if is_own || review.assignments.is_empty() || review.phase() != Phase::Collecting {
                 return None;
             }
             let asked = review.questions_of(&self.framework, member);

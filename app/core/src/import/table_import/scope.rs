@@ -6,9 +6,8 @@ use std::collections::BTreeSet;
 use muster_base::ids::NodeId;
 use muster_model::{
     content::edit::ImportedContent,
-    control::ReviewState,
     review::LeaveOut,
-    snapshot::{LaneAccess, Workspace},
+    snapshot::{LaneAccess, Phase, Workspace},
 };
 use muster_scoring::answer::setting::ReviewSettings;
 use muster_system::local_time;
@@ -84,7 +83,7 @@ impl TableImport {
             }
         }
         let is_unanswered = reviews().all(|review| {
-            review.state == ReviewState::Open
+            review.phase() == Phase::Collecting
                 && review
                     .lanes
                     .values()

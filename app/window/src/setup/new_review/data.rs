@@ -17,10 +17,10 @@ use muster_core::{
     text::{day, i18n::tr, labels},
 };
 use muster_model::{
-    control::{Assessment, ReviewState, op::Secrecy},
+    control::{Assessment, op::Secrecy},
     review::{OpenReview, ReviewedAssessment},
     series::{CreateAssessment, Migrate},
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 use muster_scoring::{answer::setting::ReviewSettings, framework::Framework};
 use serde::{Deserialize, Serialize};
@@ -286,7 +286,7 @@ fn notes(
         notes.push(labels::secrecy_means(intent.secrecy).to_owned());
     }
     if let Some(last) = intent.assessment.last_review(workspace)
-        && last.state != ReviewState::Closed
+        && last.phase() != Phase::Finished
     {
         notes.push(tr!("new-review-not-closed", title = &last.title));
     }

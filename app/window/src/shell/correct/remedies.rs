@@ -16,7 +16,7 @@ use muster_model::{
     people::EraseNotes,
     review::{CorrectReview, DiscardCorrection, RemoveReview, RestoreReview},
     series::ChangeSettings,
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, ReviewKind, Workspace},
 };
 use muster_system::local_time;
 
@@ -51,7 +51,7 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
             Err(reason) => return cx.show_warning(&reason, tr!("correct-restore-remedy")),
         },
         Remedy::AllQuestions => match cx.workspace().and_then(|it| it.reviews.get(&review)) {
-            Some(shown) if shown.can_be_amended() => {
+            Some(shown) if shown.phase() != Phase::Finished => {
                 match cx.prepare(&ChangeSettings::all_questions(shown)) {
                     Ok(prepared) => CorrectionDialog::Showing(cx.start(prepared), Some(review)),
                     Err(reason) => return cx.show_warning(tr!("shell-no-change"), &reason),
@@ -68,7 +68,7 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
 /// Goes on with more people: a first estimate in the same review, a finished review in the next.
 fn ask_others(cx: &mut ShellContext<'_>) {
     let Some(shown) = cx.shown() else { return };
-    if shown.workspace.is_first_estimate(shown.review) {
+    if shown.workspace.kind_of(shown.review) == ReviewKind::Estimate {
         // As the sidebar does. Adding people there continues the estimate.
         return cx.push_effect(Effect::Go(Screen::Collect));
     }
@@ -98,12 +98,14 @@ pub(super) fn show_when_written(
                 && let Some(review) = workspace.reviews.get(&id)
             {
                 let question = first_unanswered(workspace, review);
-                let page =
-                    match (review.can_be_amended(), workspace.is_alone() && question.is_some()) {
-                        (true, true) => Screen::Answer,
-                        (true, false) => Screen::Collect,
-                        (false, _) => next_step::first_page(situation, Some(review)),
-                    };
+                let page = match (
+                    review.phase() != Phase::Finished,
+                    workspace.is_alone() && question.is_some(),
+                ) {
+                    (true, true) => Screen::Answer,
+                    (true, false) => Screen::Collect,
+                    (false, _) => next_step::first_page(situation, Some(review)),
+                };
                 cx.page_state.answer.show_answers_of(None);
                 cx.effects.extend([
                     Effect::ShowReview(id),

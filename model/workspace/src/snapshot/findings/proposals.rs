@@ -16,7 +16,7 @@ use crate::{
         check::{CheckOutcome, LoggedCheck},
         finding::{FindingState, Occasion, StateChange},
     },
-    snapshot::{Review, Workspace},
+    snapshot::{Phase, Review, Workspace},
 };
 
 /// A question that is below its goal: by its rating, or by a check that was made since.
@@ -99,7 +99,7 @@ impl ProposingReview<'_> {
             day: shortfall.check.as_ref().map_or(review.as_of, |it| it.date),
             by: None,
             review: review.id,
-            is_after_review: !review.can_be_amended() || is_later_check,
+            is_after_review: review.phase() == Phase::Finished || is_later_check,
             check: shortfall.check.clone(),
         }
     }
@@ -177,7 +177,7 @@ impl FindingList<'_> {
             }
         }
         causes.sort_by(|(one, _), (other, _)| one.rank.cmp(&other.rank));
-        if !review.can_be_amended() {
+        if review.phase() == Phase::Finished {
             // Between reviews, the check of a later day doesn't renumber the earlier proposals.
             causes.sort_by_key(|(it, _)| it.check.as_ref().map(|check| check.date));
         }
@@ -232,7 +232,7 @@ impl FindingList<'_> {
         // A finished review has dealt with the checks that it knew.
         let is_settled = self.rated.is_some_and(|rated| {
             let known = rated.earlier.log.find(question, &check.check);
-            !rated.can_be_amended()
+            rated.phase() == Phase::Finished
                 && !rated.is_imported()
                 && known.is_some_and(LoggedCheck::stands)
         });
@@ -367,7 +367,7 @@ impl FindingList<'_> {
         let Some(rated) = self.rated else { return };
         let Some(framework) = workspace.framework_of(rated) else { return };
         // A finished review has dealt with its proposals. Those of an imported one are still open.
-        let is_settled = !rated.can_be_amended() && !rated.is_imported();
+        let is_settled = rated.phase() == Phase::Finished && !rated.is_imported();
         for standing in rated.standings_for_findings(framework) {
             let question = &standing.question.id;
             if self.is_checked_since_rating(workspace, question) {

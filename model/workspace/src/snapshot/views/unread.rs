@@ -28,7 +28,7 @@ use crate::{
         fold::{FoldedLane, FoldedReview},
         op::ControlOp,
     },
-    snapshot::{Review, ReviewContent, Workspace, signing::SignOff},
+    snapshot::{Phase, Review, ReviewContent, Workspace, signing::SignOff},
 };
 
 /// Number of an assessment's latest reviews that are always read: the current one, and the one that
@@ -165,7 +165,7 @@ impl Workspace {
         let all = self.reviews.values();
         let later =
             all.filter(|it| it.assessment == review.assessment && it.ordinal > review.ordinal);
-        !review.can_be_amended() && later.count() >= ALWAYS_READ
+        review.phase() == Phase::Finished && later.count() >= ALWAYS_READ
     }
 }
 

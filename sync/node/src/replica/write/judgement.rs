@@ -2,15 +2,7 @@
 //! proposals that finishing takes.
 
 use muster_base::{ids::ReviewId, time::Timestamp};
-use muster_model::{
-    content::{
-        check::{CheckPlace, CheckRecord},
-        summary::SignedSummary,
-    },
-    control::op::Role,
-    document::DossierEdit,
-    rights::refusal::Refusal,
-};
+use muster_model::{content::{check::{CheckPlace, CheckRecord}, summary::SignedSummary}, control::op::Role, document::DossierEdit, rights::refusal::Refusal};
 use muster_scoring::{
     answer::{judgement::JudgementKey, setting::Setting},
     score::StoredResult,
@@ -43,9 +35,7 @@ impl Replica {
             return Ok(());
         };
         let Some(framework) = workspace.framework_of(review) else { return Ok(()) };
-        let has_copy = previous.assessment == review.assessment
-            && !previous.can_be_amended()
-            && !previous.earlier.is_format_3;
+        let has_copy = previous.assessment == review.assessment && previous.has_signed_copy();
         if has_copy || review.is_imported() {
             return Ok(());
         }
@@ -78,7 +68,7 @@ impl Replica {
     pub(super) fn store_findings(&mut self, id: ReviewId, now: Timestamp) -> WriteResult {
         let workspace = self.snapshot();
         let mut list = workspace.findings(workspace.reviews.get(&id).ok_or(Refusal::NoReview)?);
-        if list.rated.is_none_or(|it| it.id != id || !it.can_be_amended()) {
+        if list.rated.is_none_or(|it| it.id != id || it.phase() == Phase::Finished) {
             list.findings.retain(|it| !it.is_proposed);
         }
         let entries = list.entries_to_take_all(&list.occasion(workspace.me, now.date()));

@@ -1,0 +1,63 @@
+//! What a review is, and how far it has come. Neither needs the answers of a finished review.
+
+use super::{Review, Workspace};
+use crate::control::ReviewState;
+
+/// Where the levels of a review come from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ReviewKind {
+    /// People are asked.
+    Asked,
+    /// One person's first pass through the short form. It isn't signed, and grows into the first
+    /// review.
+    Estimate,
+    /// A table of another tool.
+    Imported,
+}
+
+/// How far a review has come.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Phase {
+    /// People answer.
+    Collecting,
+    /// Collecting has ended, and the group settles the result.
+    Deciding,
+    /// It was finished, and the group is settling a new version.
+    Correcting,
+    /// Its answers and decisions are fixed.
+    Finished,
+}
+
+impl Review {
+    /// Returns its phase.
+    pub fn phase(&self) -> Phase {
+        match self.state {
+            ReviewState::Open => Phase::Collecting,
+            ReviewState::Revealed if self.corrections.is_empty() => Phase::Deciding,
+            ReviewState::Revealed => Phase::Correcting,
+            ReviewState::Closed => Phase::Finished,
+        }
+    }
+
+    /// Returns whether its kind is [`ReviewKind::Imported`], which needs no workspace.
+    pub fn is_imported(&self) -> bool {
+        self.date.is_some_and(|it| it.imported)
+    }
+}
+
+impl Workspace {
+    /// Returns the kind of `review`.
+    pub fn kind_of(&self, review: &Review) -> ReviewKind {
+        match review.phase() {
+            _ if review.is_imported() => ReviewKind::Imported,
+            Phase::Collecting | Phase::Deciding
+                if review.is_short_form() && self.review_before(review).is_none() =>
+            {
+                ReviewKind::Estimate
+            }
+            Phase::Collecting | Phase::Deciding | Phase::Correcting | Phase::Finished => {
+                ReviewKind::Asked
+            }
+        }
+    }
+}
