@@ -8,3 +8,4 @@ pub(crate) mod framework_versions;
 pub(crate) mod frameworks;
 mod portable;
 mod separate_workspaces;
+mod starting;

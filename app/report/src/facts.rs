@@ -25,7 +25,11 @@ use muster_core::{
     },
     text::{i18n::tr, labels},
 };
-use muster_model::{content::action::{Routine, offered_routines}, control::{ReviewState, op::Secrecy}, snapshot::{Review, ReviewKind, Workspace, Phase}};
+use muster_model::{
+    content::action::{Routine, offered_routines},
+    control::{ReviewState, op::Secrecy},
+    snapshot::{Phase, Review, ReviewKind, Workspace},
+};
 use muster_scoring::{answer::judgement::JudgementKey, framework::Framework};
 use muster_system::local_time;
 use serde::Serialize;

@@ -2,7 +2,6 @@
 
 details-said = Eigene Antworten
 details-agreed = Vereinbarte Antworten
-details-late = { $mark } · { $when } · { $from }
 details-counts = Zählt · { $when } · { $from }
 details-nothing = Noch nichts.
 details-no-effect = { $when } · ohne Wirkung: { $why }

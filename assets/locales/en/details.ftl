@@ -2,7 +2,6 @@
 
 details-said = What you said
 details-agreed = What was agreed
-details-late = { $mark } · { $when } · { $from }
 details-counts = Counts · { $when } · { $from }
 details-nothing = Nothing yet.
 details-no-effect = { $when } · no effect: { $why }

@@ -3,7 +3,7 @@
 use egui::{ScrollArea, Ui};
 use muster_base::ids::{EditId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_core::{
-    collect::late::DecisionFormatter,
+    collect::late::{self, DecisionFormatter},
     navigation::screen::Screen,
     text::{day::format_ago, i18n::tr, labels},
 };
@@ -68,7 +68,8 @@ fn draw_answer_history(
     let now = cx.now;
     let Some(history) = requested_history(ui, cx, shown, question, key) else { return };
     let mut has_answers = false;
-    for past in history.lanes.iter().flat_map(|(_, answers)| answers.iter().rev()) {
+    let lanes = history.lanes.iter();
+    for (member, past) in lanes.flat_map(|(id, all)| all.iter().rev().map(move |it| (*id, it))) {
         has_answers = true;
         layout::rule(ui);
         layout::stack(ui, 2.0, |ui| {
@@ -83,7 +84,10 @@ fn draw_answer_history(
             let when = format_ago(past.value.at, now);
             let description = match (past.counts, past.is_late) {
                 (true, _) => tr!("details-counts", when = when, from = from),
-                (false, true) => tr!("details-late", when = when, from = from),
+                (false, true) => {
+                    let mark = late::mark(workspace, review, member);
+                    labels::capitalize(&format!("{mark} · {when} · {from}"))
+                }
                 (false, false) => labels::capitalize(&format!("{when} · {from}")),
             };
             text::small(ui, &description);

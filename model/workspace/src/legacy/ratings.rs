@@ -15,7 +15,10 @@ use muster_scoring::{
     score::{QuestionValue, ScoringInputs, score_review},
 };
 
-use crate::{content::{agreement::Agreement, last_ratings::LastingAgreement}, snapshot::{Review, rating::EarlierJudgement, Phase}};
+use crate::{
+    content::{agreement::Agreement, last_ratings::LastingAgreement},
+    snapshot::{Phase, Review, rating::EarlierJudgement},
+};
 
 /// Effect of the findings on the check of an earlier review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,7 +2,15 @@
 //! proposals that finishing takes.
 
 use muster_base::{ids::ReviewId, time::Timestamp};
-use muster_model::{content::{check::{CheckPlace, CheckRecord}, summary::SignedSummary}, control::op::Role, document::DossierEdit, rights::refusal::Refusal};
+use muster_model::{
+    content::{
+        check::{CheckPlace, CheckRecord},
+        summary::SignedSummary,
+    },
+    control::op::Role,
+    document::DossierEdit,
+    rights::refusal::Refusal,
+};
 use muster_scoring::{
     answer::{judgement::JudgementKey, setting::Setting},
     score::StoredResult,
