@@ -462,7 +462,8 @@ def agree(device, question, level, reason):
 
 def check(device, question, level, seen, day=None):
     day = date.fromisoformat(day) if day else books.now.date()
-    device(f"check {question} {level} --date {day} --tested", seen)
+    retest = "--retest" if question in books.checks else ""
+    device(f"check {question} {level} {retest} --date {day} --tested", seen)
     books.checks[question] = level
 
 

@@ -122,7 +122,7 @@ fn only_the_unknown_entries_of_a_facilitator_are_mentioned() {
 
 #[test]
 fn the_next_review_takes_the_new_edition_unless_the_framework_is_the_teams_own() {
-    let earlier = include_str!("../../assets/editions/five-dimensions-1.1.yaml");
+    let earlier = include_str!("../golden/five-dimensions-1.1.yaml");
     let own = earlier.replace("Is it clear to everyone", "Is it known to everyone");
     for (pack, moves_on) in [(earlier, true), (own.as_str(), false)] {
         let framework = Framework::parse(pack.as_bytes(), "pack.yaml").unwrap();

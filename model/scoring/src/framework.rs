@@ -48,7 +48,7 @@ pub use rules::{
     NaPolicy, NaRule, Operator, OptionField, RespondentRules, RoundMode, RoundingRule, RulePlace,
     Rung, ShareMetCondition, UnmetException, UnmetLimit, WeightSource,
 };
-pub use shipped::{shipped_edition, shipped_framework, shipped_frameworks};
+pub use shipped::{shipped_framework, shipped_frameworks};
 
 /// Text by language tag (`en`, `de` …).
 pub type LocalizedText = BTreeMap<String, String>;

@@ -13,8 +13,6 @@
 
 use std::sync::{Arc, OnceLock};
 
-use muster_base::ids::FrameworkHash;
-
 use super::Framework;
 
 /// A pack shipped with the program.
@@ -26,12 +24,6 @@ struct ShippedPack {
     bytes: &'static [u8],
     /// Framework, once it is parsed; `None` if the pack has a problem.
     parsed: OnceLock<Option<Arc<Framework>>>,
-}
-
-struct EarlierEdition {
-    /// Version, as in the file. It tells most frameworks from this edition without parsing it.
-    version: &'static str,
-    pack: ShippedPack,
 }
 
 macro_rules! pack {
@@ -62,25 +54,22 @@ static PACKS: [ShippedPack; 13] = [
     pack!("cmm-staged", "cmm-staged.yaml"),
 ];
 
-/// The editions of earlier releases. Their invitations name them without including them, and their
-/// teams move on from them.
-static EARLIER_EDITIONS: [EarlierEdition; 4] = [
-    EarlierEdition {
-        version: "1.2",
-        pack: pack!("five-dimensions", "../editions/five-dimensions-1.2.yaml"),
-    },
-    EarlierEdition {
-        version: "1.1",
-        pack: pack!("five-dimensions", "../editions/five-dimensions-1.1.yaml"),
-    },
-    EarlierEdition {
-        version: "1.1",
-        pack: pack!("it-security", "../editions/it-security-1.1.yaml"),
-    },
-    EarlierEdition {
-        version: "1.1",
-        pack: pack!("nist-csf-2.0", "../editions/nist-csf-2-1.1.yaml"),
-    },
+/// Hashes of the editions of earlier releases. Their teams move on from them.
+const EARLIER_EDITIONS: [&str; 4] = [
+    // five-dimensions 1.1 and 1.2
+    "8c6385a410d0c7afc72f0923114ae00025e6979328385b97b3b2850a08039024",
+    "8fc3a90a7195f383fd44eab0c8776b2c9527bc9ff7b7a8b3567a4a2d12957465",
+    // it-security 1.1
+    "e6c5ddad00fb520738e7e23e7ac90d6f592aba71a09b0e49ee73362d940937f3",
+    // nist-csf-2.0 1.1
+    "c6a45d1a3e578abf75bee0413cd1e57ea8af4e517d09d1b80670aa51da713a7b",
+];
+
+/// The questions that only an earlier edition has: the framework, then the id and the reference.
+const RETIRED_QUESTIONS: [(&str, [&str; 2]); 3] = [
+    ("five-dimensions", ["processes.caught-out", "P11"]),
+    ("five-dimensions", ["technology.one-wish", "T11"]),
+    ("five-dimensions", ["measurement.blind-spot", "M9"]),
 ];
 
 impl ShippedPack {
@@ -100,38 +89,18 @@ pub fn shipped_framework(id: &str) -> Option<Arc<Framework>> {
     PACKS.iter().find(|it| it.id == id)?.framework()
 }
 
-/// Returns the edition of the shipped framework `id` that has `hash`, which may be that of an
-/// earlier release.
-pub fn shipped_edition(id: &str, hash: FrameworkHash) -> Option<Arc<Framework>> {
-    let editions = all_editions().filter(|it| it.id == id);
-    editions.filter_map(ShippedPack::framework).find(|it| it.hash() == hash)
-}
-
-fn all_editions() -> impl Iterator<Item = &'static ShippedPack> {
-    PACKS.iter().chain(EARLIER_EDITIONS.iter().map(|it| &it.pack))
-}
-
 impl Framework {
     /// Returns whether an earlier release shipped exactly this framework, and this one has a newer
     /// edition.
     pub fn is_earlier_edition(&self) -> bool {
-        let pack = self.pack();
-        EARLIER_EDITIONS
-            .iter()
-            .filter(|it| it.pack.id == pack.id.as_str() && it.version == pack.version)
-            .filter_map(|it| it.pack.framework())
-            .any(|it| it.hash() == self.hash())
+        EARLIER_EDITIONS.contains(&self.hash().to_string().as_str())
     }
 
     /// Returns whether `name` is the id or reference of a question that only an earlier shipped
     /// edition has.
     pub fn is_retired_question(&self, name: &str) -> bool {
-        let editions = EARLIER_EDITIONS.iter().filter(|it| it.pack.id == self.pack().id.as_str());
-        editions.filter_map(|it| it.pack.framework()).any(|earlier| {
-            let mut retired =
-                earlier.questions().into_iter().filter(|it| self.node(&it.id).is_none());
-            retired.any(|it| it.id.as_str() == name || it.reference == name)
-        })
+        let id = self.pack().id.as_str();
+        RETIRED_QUESTIONS.iter().any(|(pack, names)| *pack == id && names.contains(&name))
     }
 }
 
@@ -141,7 +110,7 @@ mod tests {
 
     #[test]
     fn every_shipped_pack_is_valid() {
-        for pack in all_editions() {
+        for pack in &PACKS {
             let problems = Framework::parse(pack.bytes, pack.file).err();
             assert!(problems.is_none(), "{}: {problems:#?}", pack.file);
         }
@@ -149,10 +118,8 @@ mod tests {
 
     #[test]
     fn only_the_editions_of_earlier_releases_count_as_earlier() {
-        for edition in &EARLIER_EDITIONS {
-            let framework = edition.pack.framework().unwrap();
-            assert!(framework.is_earlier_edition(), "{}", edition.pack.file);
-        }
+        let earlier = include_bytes!("../../../../tests/golden/five-dimensions-1.1.yaml");
+        assert!(Framework::parse(earlier, "earlier.yaml").unwrap().is_earlier_edition());
         assert!(shipped_frameworks().iter().all(|it| !it.is_earlier_edition()));
     }
 }

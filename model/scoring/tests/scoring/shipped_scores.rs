@@ -205,14 +205,9 @@ fn score_group(framework: &Framework) -> ReviewOutcome {
 #[test]
 fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
     let mut out = String::new();
-    let earlier: [&[u8]; 4] = [
-        include_bytes!("../../../../assets/editions/five-dimensions-1.1.yaml"),
-        include_bytes!("../../../../assets/editions/five-dimensions-1.2.yaml"),
-        include_bytes!("../../../../assets/editions/it-security-1.1.yaml"),
-        include_bytes!("../../../../assets/editions/nist-csf-2-1.1.yaml"),
-    ];
-    let earlier = earlier.map(|it| Framework::parse(it, "earlier.yaml").unwrap().into());
-    for framework in earlier.into_iter().chain(framework::shipped_frameworks()) {
+    let earlier = include_bytes!("../../../../tests/golden/five-dimensions-1.1.yaml");
+    let earlier = Framework::parse(earlier, "earlier.yaml").unwrap().into();
+    for framework in std::iter::once(earlier).chain(framework::shipped_frameworks()) {
         let outcome = score_group(&framework);
         let measures = outcome.measures.iter().map(|it| &it.value);
         let scores = measures.chain(outcome.dimensions.iter().map(|it| &it.score));
@@ -225,9 +220,6 @@ fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
     }
     expect![[r"
         2ae3f03f7c48aaae five-dimensions: strategic, 529/180; 1 × early-stage, 4 × strategic
-        deb01bd85a07a521 five-dimensions: early-stage, 529/180; 1 × early-stage, 4 × strategic
-        f39454e88196894c it-security: defined, 169/60; 5 × defined, 1 × developing
-        35b9091da639307e nist-csf-2.0: risk-informed, 511/216; 3 × repeatable, 3 × risk-informed
         667d5bdd0da8dc0f five-dimensions: early-stage, 529/180; 1 × early-stage, 4 × strategic
         f5a31a338548288c security-engineering: level1, 1; 5 × level1, 1 × level2
         6977f35d4485525b it-security: developing, 169/60; 5 × defined, 1 × developing

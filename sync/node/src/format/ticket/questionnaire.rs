@@ -53,7 +53,7 @@ impl Questionnaire {
     /// Returns the shipped pack that it names, unless this program lacks that edition.
     pub(crate) fn shipped_framework(&self) -> Option<Arc<Framework>> {
         let PackSource::Shipped(id) = &self.pack else { return None };
-        framework::shipped_edition(id, self.framework)
+        framework::shipped_framework(id).filter(|it| it.hash() == self.framework)
     }
 
     /// Returns the value of [`Self::asked`] for `questions`.
