@@ -6,11 +6,11 @@
 //! texts as answers, a [`Dossier`] as shared decisions.
 
 pub(crate) mod answer_free_text;
-mod dossier;
+pub(crate) mod dossier;
 mod dossier_view;
-mod edit;
+pub(crate) mod edit;
 mod export;
-mod known;
+pub(crate) mod known;
 pub(crate) mod lane;
 mod shared_document;
 
@@ -54,7 +54,7 @@ pub struct PastValue<T> {
 }
 
 impl<T> AuthoredValue<T> {
-    fn with_value<U>(&self, value: U) -> AuthoredValue<U> {
+    pub(crate) fn with_value<U>(&self, value: U) -> AuthoredValue<U> {
         AuthoredValue { value, device: self.device, at: self.at, edit: self.edit }
     }
 }

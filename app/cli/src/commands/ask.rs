@@ -3,15 +3,14 @@
 use std::{path::PathBuf, sync::Arc};
 
 use muster_base::ids::MemberId;
-use muster_core::setup::updates::members_to_update;
 use muster_core::{
     collect::{
         contact::ContactStatus,
         participation::{self, MissingRespondent},
     },
     plan::telling,
-    setup::relay_move::LeftBehind,
-    text::{i18n::tr, labels},
+    setup::{relay_move::LeftBehind, updates::members_to_update},
+    text::labels,
 };
 use muster_intake::{
     ask::{self, Ask, AskPurpose, AskTarget, RequestFile},

@@ -10,11 +10,7 @@ use muster_core::{
     setup::recovery::Recovery,
     text::{explain, labels},
 };
-use muster_model::{
-    control::op::Secrecy,
-    rights::Permission,
-    snapshot::{Phase, Workspace},
-};
+use muster_model::{control::op::Secrecy, rights::Permission, snapshot::Phase};
 use muster_sync::node::clock;
 use muster_system::local_time;
 use serde::Serialize;
@@ -67,7 +63,7 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
     if let Some(context) = &context {
         let review =
             ReviewStatus::new(&context.synced, &context.framework, &context.review, clock::now());
-        print_review(workspace, &review, out)?;
+        print_review(context, &review, out)?;
         print_remarks(session, context, out)?;
         note_unclear_lines(context, out)?;
         status.review = Some(review);
@@ -82,13 +78,14 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
 }
 
 fn print_review(
-    workspace: &Workspace,
+    context: &ReviewContext,
     status: &ReviewStatus<'_>,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    let workspace = context.workspace();
     let review = &status.review;
     let mut facts = vec![labels::review_state(review.state).to_owned()];
-    if review.phase() == Phase::Collecting {
+    if context.review.phase() == Phase::Collecting {
         facts.extend(
             (review.secrecy == Secrecy::Blind).then(|| "answers hidden for now".to_owned()),
         );

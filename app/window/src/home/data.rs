@@ -7,7 +7,6 @@ use muster_core::{
     plan::dates::{DatedItem, calendar_dates},
     text::i18n::tr,
 };
-use muster_model::snapshot::Workspace;
 use muster_sync::node::state::{NodeState, SyncedWorkspace, UnopenedWorkspace};
 use muster_system::local_time;
 

@@ -121,7 +121,7 @@ impl CheckRecord {
     }
 
     /// Returns the number of its level; `None` if `framework` lacks its question or that level.
-    fn level_number(&self, framework: &Framework) -> Option<usize> {
+    pub(crate) fn level_number(&self, framework: &Framework) -> Option<usize> {
         framework.scale_of(framework.node(&self.question)?)?.level_number(&self.check.level)
     }
 }
@@ -266,7 +266,7 @@ impl CheckLog {
     }
 }
 
-fn derive_id(context: &str, value: &impl Serialize) -> CheckId {
+pub(crate) fn derive_id(context: &str, value: &impl Serialize) -> CheckId {
     let mut bytes = [0; CheckId::LEN];
     let mut hasher = blake3::Hasher::new_derive_key(context);
     hasher.update(&to_postcard(value)).finalize_xof().fill(&mut bytes);

@@ -6,7 +6,7 @@
 //! names.
 
 mod checks;
-mod entry;
+pub(crate) mod entry;
 mod known;
 mod parts;
 mod plan;
@@ -90,7 +90,7 @@ pub enum DossierEdit {
 pub type SettingsPage = BTreeMap<(Option<ReviewId>, SettingKey), Vec<AuthoredValue<Setting>>>;
 
 /// Entries of a dossier with their current values, the value that counts first.
-type DossierEntries = Vec<(DossierKey, Vec<AuthoredValue<String>>)>;
+pub(crate) type DossierEntries = Vec<(DossierKey, Vec<AuthoredValue<String>>)>;
 
 impl Dossier<'_> {
     /// Returns whether an edit with the logical clock `start` may write an entry under `key`.

@@ -61,7 +61,7 @@ pub struct DocumentEdit {
 
 /// Id of a text among those of its key: a hash of its salt and first wording, in hexadecimal.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) struct TextId(pub(super) String);
+pub(crate) struct TextId(pub(super) String);
 
 /// Splices of one text. A list of these follows the [`EditContent`], unless it is empty.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

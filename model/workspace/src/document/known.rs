@@ -20,7 +20,7 @@ impl DocumentKind {
 
 /// Returns whether `read`, which was parsed from the JSON `text`, has everything that the text
 /// says.
-pub(super) fn is_fully_read(text: &str, read: Option<impl Serialize>) -> bool {
+pub(crate) fn is_fully_read(text: &str, read: Option<impl Serialize>) -> bool {
     let written = read.map(|it| to_json(&it));
     written.is_some_and(|it| it == text || says_all_of(&it, text))
 }

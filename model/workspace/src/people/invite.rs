@@ -8,7 +8,7 @@ use muster_base::{
 
 use crate::{
     content::edit::Edit,
-    control::{Invite, ReviewState, op::Role},
+    control::{Invite, op::Role},
     intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission, checked_name,
@@ -235,6 +235,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
+    use crate::control::ReviewState;
     use crate::{
         control::{
             fold::{DeviceMark, MarkReason},

@@ -5,7 +5,7 @@ use muster_base::ids::{MemberId, ReviewId};
 use super::SubmitAnswers;
 use crate::{
     content::edit::Edit,
-    control::{ReviewState, fold::RejectReason},
+    control::fold::RejectReason,
     intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::{Phase, Review, Workspace, amendments::LateRemedy},
@@ -145,6 +145,7 @@ fn incomplete_submissions(workspace: &Workspace, review: &Review) -> Vec<Caution
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::control::ReviewState;
     use crate::{
         control::op::{Role, Secrecy},
         intent::tests::{REVIEW, TestWorkspace},

@@ -51,7 +51,7 @@ impl Workspace {
         // Answers to a duplicate may arrive after its removal. It comes back, so that they can be
         // merged too.
         let twin = self.reviews.get(&self.replacement_of(id));
-        let can_merge = removed.phase() == Phase::Collecting
+        let can_merge = removed.state == ReviewState::Open
             && twin.is_some_and(|it| it.phase() == Phase::Collecting);
         if self.has_review(removed.assessment, &removed.title) && !can_merge {
             return Err(Refusal::name_taken(NamedItem::Review, &removed.title));

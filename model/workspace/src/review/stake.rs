@@ -12,10 +12,7 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use crate::{
-    control::ReviewState,
-    snapshot::{Phase, Review, Workspace, findings::WORST_GAPS},
-};
+use crate::snapshot::{Phase, Review, Workspace, findings::WORST_GAPS};
 
 /// Number of levels between two answers from which they are always worth a talk.
 const WIDE_GAP: i64 = 3;
@@ -195,6 +192,7 @@ mod tests {
     use proptest::{collection::vec, prelude::*};
 
     use super::*;
+    use crate::control::ReviewState;
     use crate::{
         control::op::{Role, Secrecy},
         intent::tests::{REVIEW, TODAY, TestWorkspace, member},

@@ -3,7 +3,7 @@
 use muster_core::text::labels;
 use muster_model::{
     review::{CorrectReview, DiscardCorrection},
-    snapshot::{Phase, Review},
+    snapshot::Phase,
 };
 use serde_json::json;
 

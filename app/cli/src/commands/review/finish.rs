@@ -7,10 +7,7 @@ use muster_core::{
     result::finish::SignAndFinish,
     text::{i18n::tr, labels},
 };
-use muster_model::{
-    content::action::ReviewInterval,
-    snapshot::{Phase, Review},
-};
+use muster_model::{content::action::ReviewInterval, snapshot::Phase};
 use muster_report::profile::{self, ProfileText};
 use muster_sync::node::state::NodeState;
 use muster_system::local_time;

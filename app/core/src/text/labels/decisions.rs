@@ -24,7 +24,7 @@ use muster_scoring::{
 use super::{
     describe_statement, format_day, format_figure, member_label, node_title, rhythm, target_level,
 };
-use crate::text::i18n::tr;
+use crate::text::{i18n::tr, money};
 
 /// Returns the label for the severity of a finding.
 pub fn severity(severity: Severity) -> &'static str {
@@ -143,7 +143,7 @@ pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &Acti
         ActionEntry::Finding(finding) => {
             finding.as_ref().map(|it| describe_addressed(workspace, framework, it))
         }
-        ActionEntry::Cost(it) => it.as_ref().map(super::money::format_money),
+        ActionEntry::Cost(it) => it.as_ref().map(money::format_money),
         ActionEntry::Routine(routine) => routine.as_ref().map(|it| rhythm(it.months)),
         ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
             it.map(format_day)

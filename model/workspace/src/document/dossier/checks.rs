@@ -1,10 +1,7 @@
 //! Reads the checks of all reviews, and those that were made between them.
 
-use muster_base::ids::{EditId, NodeId, ReviewId};
-use muster_scoring::answer::{
-    judgement::{CarriedContent, CarriedKey, Check, JudgementKey, JudgementValue},
-    setting::Setting,
-};
+use muster_base::ids::EditId;
+use muster_scoring::answer::setting::Setting;
 
 use super::{
     Dossier,

@@ -17,7 +17,7 @@ use crate::content::action::{ActionEntry, ActionField, ActionState, FollowUpKey}
 /// Key of an entry in a dossier. The document stores it as text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum DossierKey {
+pub(crate) enum DossierKey {
     Agreed(ReviewId, NodeId),
     /// A setting, with the review in which it was made; `None` if it was made before the first
     /// review.
@@ -39,7 +39,7 @@ pub(super) enum DossierKey {
 /// Id of an entry of requests, derived from the edit that writes it, so that no later edit can
 /// overwrite the entry.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct RequestsId {
+pub(crate) struct RequestsId {
     /// The `start` of the edit: a logical clock, higher than that of all its ancestors.
     pub(super) start: u32,
     /// Tells apart several entries of one edit: the index in the list passed to
@@ -86,7 +86,7 @@ impl DossierKey {
         (parsed.to_text() == key).then_some(parsed)
     }
 
-    pub(super) fn to_text(&self) -> String {
+    pub(crate) fn to_text(&self) -> String {
         to_json(self)
     }
 
@@ -114,7 +114,7 @@ pub(super) fn entry_text(edit: &DossierEdit) -> String {
 }
 
 /// Reads the setting under `key`; `None` where this version can't read it.
-pub(super) fn read_setting(key: &SettingKey, text: &str) -> Option<Setting> {
+pub(crate) fn read_setting(key: &SettingKey, text: &str) -> Option<Setting> {
     from_json(text).filter(|it: &Setting| it.key() == *key)
 }
 
@@ -132,6 +132,6 @@ pub(super) fn read_status_report(text: &str) -> Option<ActionState> {
 }
 
 /// Reads a text; `None` where this version can't read it.
-pub(super) fn from_json<T: DeserializeOwned>(text: &str) -> Option<T> {
+pub(crate) fn from_json<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_json::from_str(text).ok()
 }

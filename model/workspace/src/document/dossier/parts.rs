@@ -75,7 +75,7 @@ impl Dossier<'_> {
 
     /// Returns the entries of one `kind` in `review`, as of `heads` or now. Heads that haven't
     /// arrived are ignored.
-    pub(super) fn review_entries(
+    pub(crate) fn review_entries(
         self,
         kind: &str,
         review: ReviewId,

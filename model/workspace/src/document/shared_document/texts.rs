@@ -46,12 +46,7 @@ impl TextName {
 
 impl SharedDocument {
     /// Returns a text of `key` as of the edits `at`, or its current content for `None`.
-    pub(in crate::document) fn text(
-        &self,
-        key: &str,
-        id: &TextId,
-        at: Option<&[EditId]>,
-    ) -> Option<String> {
+    pub(crate) fn text(&self, key: &str, id: &TextId, at: Option<&[EditId]>) -> Option<String> {
         let heads = self.changes_at(at);
         self.automerge.text_at(self.find_text(&TextName::new(key, id), &heads)?, &heads).ok()
     }

@@ -11,7 +11,10 @@ use proptest::{collection::vec, prelude::*, sample::select};
 
 use super::*;
 use crate::{
-    control::op::{Role, Secrecy},
+    control::{
+        ReviewState,
+        op::{Role, Secrecy},
+    },
     intent::tests::{ASSESSMENT, REVIEW, TODAY, TestWorkspace, member},
 };
 

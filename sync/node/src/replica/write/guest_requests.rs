@@ -285,11 +285,7 @@ impl Replica {
         now: Timestamp,
     ) -> Result<(), WriteError> {
         let earlier = self.opened_batches();
-        let sort_key = earlier
-            .last()
-            .and_then(|it| it.batch.as_ref())
-            .map_or(0, |it| it.sort_key)
-            .saturating_add(1);
+        let sort_key = earlier.last().map_or(0, |it| it.batch.sort_key).saturating_add(1);
         let key = self.sealing_key(Audience::Facilitators, now)?;
         let content = to_postcard(&RequestBatch { sort_key, ..batch });
         let sealed = key.seal(self.crypto.random_bytes()?, &batch_context(assessment), &content);

@@ -10,6 +10,7 @@ use muster_model::{
     control::op::Role,
     document::DossierEdit,
     rights::refusal::Refusal,
+    snapshot::Phase,
 };
 use muster_scoring::{
     answer::{judgement::JudgementKey, setting::Setting},
