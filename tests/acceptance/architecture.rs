@@ -431,6 +431,7 @@ const DIRECT_ENCODERS: &[&str] = &[
     "app/window/src/state/settings.rs",
     // The typesetter and its caller don't depend on `muster_base`.
     "app/pdf",
+    "app/pdf-call",
 ];
 
 /// An encoder's error that is dropped leaves empty bytes, which would be signed or hashed.

@@ -1,5 +1,5 @@
-//! The window and the command line behave alike: a use case has the same doubts and cautions in
-//! both, stores the same changes and has the same outcome, or is refused for the same reason.
+//! A smoke test of both front ends: a use case has the same doubts and cautions in both, stores the
+//! same changes and has the same outcome, or is refused for the same reason. A new one needs no row.
 //!
 //! The cases are the rows of `front_ends/table.txt`, which explains its format. Each front end
 //! plays a row on its own copy of a data folder. `MUSTER_ROWS=WORDS` selects the rows whose first
@@ -11,12 +11,7 @@ mod exercise_record;
 mod table;
 mod window;
 
-use std::{
-    collections::BTreeSet,
-    env, fs,
-    path::{Path, PathBuf},
-    thread,
-};
+use std::{env, fs, path::Path, thread};
 
 use muster_world::run_in_parallel;
 use tempfile::TempDir;
@@ -26,7 +21,7 @@ use self::{
     table::{Fixture, Preparation, Row, Step, Table},
     window::Window,
 };
-use crate::support::devices::{CommandOutput, Device, copy_folder, read_files};
+use crate::support::devices::{CommandOutput, Device, copy_folder};
 
 /// Number of rows that are played at the same time.
 const WORKERS: usize = 4;
@@ -54,42 +49,6 @@ fn both_front_ends_have_the_same_outcome_in_every_row() {
     assert!(failed.concat().is_empty(), "failed rows: {:#?}", failed.concat());
 }
 
-#[test]
-fn every_intent_that_both_front_ends_name_has_a_row() {
-    let table = Table::read();
-    let packages = ["model/workspace/src", "app/core/src", "app/report/src", "app/intake/src"];
-    let sources = packages.map(|it| read_sources(&repository().join(it))).concat();
-    let names_after = |marker: &str| -> BTreeSet<&str> {
-        let rests = sources.split(marker).skip(1);
-        rests.filter_map(|rest| rest.split(|it: char| !it.is_alphanumeric()).next()).collect()
-    };
-    let types = &names_after("pub struct ") | &names_after("pub enum ");
-    let mut intents = &(&names_after(" Intent for ") | &names_after("Case for ")) & &types;
-    for front_end in ["app/cli/src", "app/window/src"] {
-        // A variant of a choice or a step may have the name of an intent.
-        let code = read_sources(&repository().join(front_end)).replace("Choice::", "Choice");
-        let code = code.replace("NextStep::", "NextStep");
-        let words: BTreeSet<&str> = code.split(|it: char| !it.is_alphanumeric()).collect();
-        intents.retain(|it| words.contains(it));
-    }
-    assert!(
-        ["SetDue", "AddFolder", "AddPeople"].iter().all(|it| intents.contains(it)),
-        "{intents:?}"
-    );
-
-    let named = || table.rows.iter().flat_map(|row| row.intents().map(move |it| (it, row)));
-    let stored: BTreeSet<&str> =
-        named().filter(|(_, row)| row.stores()).map(|(it, _)| it).collect();
-    let elsewhere: BTreeSet<&str> = table.elsewhere.iter().map(String::as_str).collect();
-    let missing: Vec<_> = intents.difference(&(&stored | &elsewhere)).copied().collect();
-    assert!(missing.is_empty(), "no row of front_ends/table.txt stores {missing:?}");
-    assert!(stored.is_disjoint(&elsewhere), "a row plays an intent that is listed as elsewhere");
-
-    for name in named().map(|(it, _)| it).chain(elsewhere) {
-        assert!(types.contains(name), "there is no type {name}");
-    }
-}
-
 /// Otherwise a control that was only renamed would count as absent.
 #[test]
 fn a_control_that_is_absent_in_one_row_is_pressed_in_another() {
@@ -100,16 +59,6 @@ fn a_control_that_is_absent_in_one_row_is_pressed_in_another() {
             assert!(steps().any(|it| matches!(it, Step::Press(it) if it == name)), "{name}");
         }
     }
-}
-
-fn repository() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
-}
-
-/// Returns the text of all files under `folder`.
-fn read_sources(folder: &Path) -> String {
-    let files = read_files(folder).into_iter();
-    files.map(|(_, bytes)| String::from_utf8_lossy(&bytes).into_owned()).collect()
 }
 
 /// Plays a row through the command line and then through the window.

@@ -138,10 +138,12 @@ fn a_status_request_is_kept_and_its_reply_is_recognised() {
         let ana = golden.ana();
         let action = &offline(&ana, &["action", "list"])["actions"][0];
         assert_eq!(action["asked"], "2026-01-15");
-        let refusal = ana.run(&["--offline", "import", &golden.path("status.eml")]).err;
-        assert!(refusal.contains("doesn't read status replies"), "{refusal}");
-        assert!(!ana.action("Name a deputy").is_closed());
     }
+    let golden = Golden::copy("0.5.0");
+    let ana = golden.ana();
+    let refusal = ana.run(&["--offline", "import", &golden.path("status.eml")]).err;
+    assert!(refusal.contains("doesn't read status replies"), "{refusal}");
+    assert!(!ana.action("Name a deputy").is_closed());
 }
 
 #[test]

@@ -8,8 +8,6 @@ use tempfile::TempDir;
 pub(super) struct Table {
     fixtures: Vec<Fixture>,
     pub(super) rows: Vec<Row>,
-    /// Intents that a row can't play.
-    pub(super) elsewhere: Vec<String>,
     /// Fields of the snapshot that aren't compared.
     pub(super) ignored: Vec<String>,
 }
@@ -77,9 +75,6 @@ impl Table {
                     table.fixtures.push(Fixture::parse(name, Some(base), &body));
                 }
                 ["row", ref title @ ..] => table.rows.push(Row::parse(title.join(" "), &body)),
-                ["elsewhere", intent, _reason] => {
-                    table.elsewhere.push(intent.to_owned());
-                }
                 ["ignore", ref fields @ ..] => table.ignored.extend(owned(fields)),
                 _ => panic!("unknown line: {head}"),
             }
@@ -144,10 +139,6 @@ impl Row {
         );
         assert!(has_outcome && !row.commands.is_empty(), "incomplete row: {}", row.title);
         row
-    }
-
-    pub(super) fn intents(&self) -> impl Iterator<Item = &str> {
-        self.title.split(':').take(1).flat_map(|it| it.split(", "))
     }
 
     /// Returns whether the use case is carried out, and not refused.

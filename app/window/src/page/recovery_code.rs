@@ -53,10 +53,12 @@ impl ShownCode<'_> {
         let folders: Vec<PathBuf> =
             added.chain(self.new_folder).chain(self.data_dir).map(Path::to_owned).collect();
         let text = RecoverySecret::file_text(self.code, self.workspace_name());
+        // Not translated: a file extension.
+        let name = client_file_name(&[CODE_FILE, self.workspace_name()], "txt");
         files::save_checked(
             ctx,
             tr!("safety-code-save-title"),
-            &client_file_name(&[CODE_FILE, self.workspace_name()], "txt"),
+            &name,
             text.into_bytes(),
             move |path| {
                 safety::check_code_file(path, folders.iter().map(PathBuf::as_path))

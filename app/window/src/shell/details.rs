@@ -149,7 +149,10 @@ fn draw_agreement_history(
             let description = match past.status {
                 AgreementStatus::Current => tr!("details-counts", when = when, from = from),
                 AgreementStatus::Replaced => labels::capitalize(&format!("{when} · {from}")),
-                AgreementStatus::Late => tr!("details-late", when = when, from = from),
+                AgreementStatus::Late => {
+                    let mark = tr!("explain-late-mark-lost");
+                    labels::capitalize(&format!("{mark} · {when} · {from}"))
+                }
             };
             text::small(ui, &description);
         });

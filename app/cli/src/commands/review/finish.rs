@@ -56,15 +56,14 @@ pub(super) async fn run(
         note: args.note.unwrap_or_default(),
         author: author.filter(|it| profile::name_author(workspace, &context.review, it).is_some()),
         interval: args.next.map(ReviewInterval::from),
+        // Only a person fixes a finding, and a command shows no ticks before it signs.
+        recovered: Vec::new(),
         ..SignAndFinish::new(workspace, &context.review, local_time::today())
     };
     let mut seen = NodeState::clone(&session.node_state());
     seen.workspaces.insert(workspace.id, Arc::clone(&context.synced));
     session.run_seeing(&seen, &finish, UserConsent::from(args.yes).into()).await?;
     out.lines(finish.author.as_ref().map(|it| tr!("brief-prepared-by-name", name = it)))?;
-    for finding in finish.recovered.iter().filter(|it| it.is_ticked) {
-        out.line(format!("“{}” is rated well enough now, and so is fixed.", finding.title))?;
-    }
 
     let finished = session.selected_review_preferring(|it| it.id == finish.review)?;
     let workspace = finished.workspace();
