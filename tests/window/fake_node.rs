@@ -227,7 +227,7 @@ impl FakeNodeState {
         book
     }
 
-    fn sync_mut(&mut self, workspace: WorkspaceId) -> &mut SyncState {
+    pub(super) fn sync_mut(&mut self, workspace: WorkspaceId) -> &mut SyncState {
         let synced = Arc::make_mut(&mut self.node_state).workspaces.get_mut(&workspace).unwrap();
         &mut Arc::make_mut(synced).sync
     }

@@ -21,7 +21,10 @@ use muster_sync::{
         address::{DeviceAddress, NetworkMode},
         ticket::{Ticket, TicketHeading},
     },
-    node::{command::CommandError, state::NodeState},
+    node::{
+        command::CommandError,
+        state::{Handouts, NodeState},
+    },
 };
 use muster_window::{app::App, bridge::requests::Run, task::window_advice};
 
@@ -127,6 +130,9 @@ fn invite_tom(node_state: NodeState, ticket: Ticket) -> (Harness<'static, App>, 
     enter_person(&mut window, "Tom", " <tom@example.com>");
     press(&mut window, "Add 1 person");
     fake_node.set_node_state(node_state);
+    let invitations = [(ticket.invite_id(), None)].into();
+    let handouts = Handouts { invitations, ..Handouts::default() };
+    fake_node.state_mut().sync_mut(fake_node::workspace_id(1)).handouts.add(handouts);
     reply::<Run<MakeTickets>>(&mut window, &fake_node, Ok(vec![ticket]));
     (window, fake_node)
 }
@@ -163,7 +169,10 @@ fn each_person_of_a_pasted_list_is_invited_for_their_share() {
     let [request] = fake_node.requested().try_into().unwrap();
     let other = r#"[Name("leadership.speaking-up"), Name("staffing.awareness")]"#;
     assert!(request.contains("technology.network") && request.contains(other), "{request}");
-    assert!(request.contains("Ana Ruiz") && !request.contains('@'), "{request}");
+    // The invitations are shared with all members, so they have no address.
+    let terms = request.split("terms: ").skip(1).filter_map(|it| it.split("implied").next());
+    assert!(request.contains(r#"name: "Ana Ruiz""#) && terms.clone().count() == 2, "{request}");
+    assert!(terms.into_iter().all(|it| !it.contains('@')), "{request}");
 }
 
 #[test]

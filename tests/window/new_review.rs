@@ -133,9 +133,8 @@ fn the_first_review_starts_with_one_click_and_the_user_answers_everything() {
     assert!(!shows_text(&window, "Version"));
     let requested = start(&mut window, &fake_node);
     assert!(requested.contains("CreateAssessment") && requested.contains("Security programme"));
-    assert!(requested.contains(
-        "baselines: {}, title: \"2026 H2\", secrecy: Blind, due: Some(Date(2026-12-05))"
-    ));
+    let review = "baselines: {}, title: \"2026 H2\", secrecy: Blind, due: Some(Date(2026-12-05))";
+    assert!(requested.contains(review), "{requested}");
     let mara = format!("({:?}, ", person(&empty_workspace(), MARA));
     assert_eq!(requested.matches(&mara).count(), framework().dimensions().len());
 }
@@ -201,9 +200,9 @@ fn other_questions_for_an_existing_assessment_apply_from_the_new_review_on() {
     let opened = EnvelopeId::from_bytes([6; 32]);
     set_workspace(&fake_node, with_open_review(workspace, opened));
     reply_saved(&mut window, &fake_node, opened);
-    let review = ReviewId::of_op(opened);
-    let expected = format!("review: Some({review:?}), settings: [Baselines({{Name(\"short\")}})]");
-    assert!(fake_node.requested()[1].contains(&expected), "{:?}", fake_node.requested());
+    let [request] = fake_node.requested().try_into().unwrap();
+    assert!(request.contains("edit: OpenWithQuestions { open: OpenReview"), "{request}");
+    assert!(request.ends_with(r#"baselines: {Name("short")} } }"#), "{request}");
 }
 
 #[test]

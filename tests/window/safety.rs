@@ -231,7 +231,7 @@ fn a_key_moves_into_the_keychain_at_once_unless_it_guards_work_and_the_only_code
         let (mut window, fake_node) = open(node_state);
         window.state_mut().state_mut().location.kind = kind;
         window.run_steps(4);
-        fake_node.requested().iter().filter(|it| it.starts_with("MoveKeyToKeychain")).count()
+        fake_node.requested().iter().filter(|it| it.contains("key: Keychain")).count()
     };
     let finished = |change: fn(&mut SyncState)| lone_user(ReviewState::Closed, change);
     assert_eq!(moves(DataFolderKind::UserDefault, lone_user(ReviewState::Open, keep_code)), 1);
@@ -253,7 +253,7 @@ fn a_keychain_that_fails_is_asked_once_and_the_status_says_so() {
     press_anywhere(&mut window, "Set a passphrase");
     assert!(shows(&window, "New passphrase"));
     let requests = fake_node.requested();
-    assert!(requests.iter().filter(|it| it.starts_with("MoveKeyToKeychain")).count() <= 1);
+    assert!(requests.iter().filter(|it| it.contains("key: Keychain")).count() <= 1);
 }
 
 #[test]

@@ -117,12 +117,9 @@ impl DataCommand {
     /// Returns the workspaces to open for the command. `named` is the value of `--org`.
     pub(crate) fn workspaces_to_open<'a>(&self, named: Option<&'a str>) -> WorkspaceChoice<'a> {
         use org::Command::{Continue, Delete, List};
-        let needs_none = match self {
-            Self::Framework(command) => command.names_shipped(),
-            Self::Config(args) => args.is_about_device(),
-            _ => false,
-        };
-        if needs_none {
+        if matches!(self, Self::Framework(command) if command.names_shipped())
+            || matches!(self, Self::Config(args) if args.is_about_device())
+        {
             return WorkspaceChoice::Nothing;
         }
         let concerns_others = matches!(

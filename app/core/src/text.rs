@@ -24,5 +24,7 @@ pub mod workspace_language;
 /// Escapes `text` for XML or HTML, on one line and without the characters that XML can't contain.
 pub fn escape_xml(text: &str) -> String {
     let is_forbidden = |it: char| it.is_control() || matches!(it, '\u{FFFE}' | '\u{FFFF}');
-    quick_xml::escape::escape(text.replace('\t', " ").replace(is_forbidden, "")).into_owned()
+    let line = text.replace('\t', " ").replace(is_forbidden, "");
+    // Attributes stand in double quotes, so apostrophes can stay readable.
+    quick_xml::escape::partial_escape(line).replace('"', "&quot;")
 }

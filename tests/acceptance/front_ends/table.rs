@@ -62,7 +62,7 @@ pub(super) enum Step {
 
 impl Table {
     pub(super) fn read() -> Self {
-        let path = super::repository().join("tests/acceptance/front_ends/table.txt");
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/acceptance/front_ends/table.txt");
         let text = fs::read_to_string(path).unwrap();
         let mut lines = text.lines().filter(|it| !it.is_empty() && !it.starts_with('#')).peekable();
         let mut table = Self::default();

@@ -37,7 +37,7 @@ fn a_list_of_people_keeps_its_accents_in_every_encoding() {
     let utf_16 = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
     for bytes in [windows, utf_16, marked.into_bytes(), list.into()] {
         let (_temp_dir, ana) = start("Harbour");
-        let output = ana.run_with_input(&bytes, &["member", "add", "-"]);
+        let output = ana.run_with_input(&bytes, &["member", "add", "-", "--yes"]);
         assert_eq!(output.code, 0, "{output:?}");
         let members = ana.ok(&["member", "list"]);
         assert!(list.lines().all(|it| members.contains(it)), "{members}");

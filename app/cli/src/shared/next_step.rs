@@ -236,10 +236,10 @@ fn name_step(context: &ReviewContext, step: &NextStep, last: &LastStep) -> Optio
         }
         NextStep::GiveOwners => run(
             "action add TITLE --finding NUMBER --owner NAME",
-            if context.review.phase() != Phase::Finished {
-                "gives an owner to one of `muster finding list`; `muster review finish` signs the plan as it is"
-            } else {
+            if context.review.phase() == Phase::Finished {
                 "gives a finding an owner; `muster report FILE.pdf` writes the board summary without"
+            } else {
+                "gives an owner to one of `muster finding list`; `muster review finish` signs the plan as it is"
             },
         ),
         NextStep::Tell => run("ask --thanks", "tells everyone the result and their actions"),

@@ -1,7 +1,5 @@
 //! Making invitations, together with the edits that they need.
 
-use std::collections::BTreeMap;
-
 use muster_base::ids::{EnvelopeId, MemberId, WorkspaceId};
 use muster_model::{
     content::edit::Contact,
@@ -113,21 +111,18 @@ impl UseCase for MakeTickets {
     }
 
     async fn run(&self, node: &NodeHandle) -> Result<Vec<Ticket>, CaseError> {
-        let addressed = self.invitations.iter().filter(|it| !it.recipient.address.is_empty());
-        let addresses: BTreeMap<_, _> =
-            addressed.map(|it| (it.terms.name.clone(), it.recipient.address.clone())).collect();
-        if !addresses.is_empty() {
-            node.keep_email_addresses(self.workspace, addresses).await?;
-        }
         let terms = self.invitations.iter().map(|it| it.terms.clone()).collect();
         let tickets = node.make_tickets(self.workspace, self.changeset.clone(), terms).await?;
         let invitations = tickets.iter().map(|it| (it.invite_id(), None)).collect();
-        // The tickets' secrets are stored nowhere, so they must not be lost over this note.
-        if let Err(err) = node
-            .note_handouts(self.workspace, Handouts { invitations, ..Handouts::default() })
-            .await
-        {
-            tracing::warn!(%err, "new invitations aren't listed as still to be sent");
+        let handouts = Handouts { invitations, ..Handouts::default() };
+        let invited = self.invitations.iter();
+        let addresses = invited.map(|it| (it.terms.name.clone(), it.recipient.address.clone()));
+        // The node keeps only the addresses of people whom it knows, so these notes come last. The
+        // tickets' secrets are stored nowhere, and must not be lost over them.
+        let noted = node.note_handouts(self.workspace, handouts).await;
+        let kept = node.keep_email_addresses(self.workspace, addresses.collect()).await;
+        if let Err(err) = noted.and(kept) {
+            tracing::warn!(%err, "the notes on new invitations weren't saved");
         }
         Ok(tickets)
     }

@@ -43,7 +43,7 @@ macro_rules! commands {
             const IS_CHANGE: bool = false;
 
             async fn run(&self, node: &NodeHandle) -> Result<$reply, CaseError> {
-                Ok($function(node, $(Clone::clone(&self.$field)),*).await?)
+                $function(node, $(Clone::clone(&self.$field)),*).await.map_err(CaseError::from)
             }
 
             fn outcome(&self, _: CaseContext<'_>, reply: $reply, _: &[EnvelopeId]) -> Result<Outcome<$reply>, CaseError> {

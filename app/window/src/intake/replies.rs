@@ -141,7 +141,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
     match state.recording.take() {
         None => {}
         Some(Err(failure)) => cx.show_failure(failure),
-        Some(Ok(_)) => {
+        Some(Ok(())) => {
             let Some(recorded) = state.recorded.take() else { return };
             state.responses.retain(|it| !recorded.contains(it));
             state.responses.extend(recorded.left_over());

@@ -46,10 +46,10 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
         }
         let is_current = workspace.current_reviews().iter().any(|it| it.id == id);
         if is_current && review.is_short_form() {
-            let needed = if review.phase() != Phase::Finished {
-                Permission::SetBaselines(Some(id))
-            } else {
+            let needed = if review.phase() == Phase::Finished {
                 Permission::OpenReview
+            } else {
+                Permission::SetBaselines(Some(id))
             };
             offer(Remedy::AllQuestions, id, tr!("correct-full"), needed);
         }

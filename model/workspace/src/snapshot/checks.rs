@@ -50,11 +50,11 @@ impl Workspace {
     /// stores it. It counts in `review`; if that is finished, in the next one that isn't.
     pub fn place_for_check(&self, review: &Review) -> (AssessmentId, CheckPlace) {
         let review =
-            if review.phase() != Phase::Finished { review } else { self.newest_review(review) };
-        if review.phase() != Phase::Finished {
-            (review.assessment, CheckPlace::during(review.id))
-        } else {
+            if review.phase() == Phase::Finished { self.newest_review(review) } else { review };
+        if review.phase() == Phase::Finished {
             (self.planned_in(review), CheckPlace::after(review.id))
+        } else {
+            (review.assessment, CheckPlace::during(review.id))
         }
     }
 

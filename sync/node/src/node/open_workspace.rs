@@ -198,7 +198,6 @@ impl OpenWorkspace {
         let addresses: Vec<DeviceAddress> = local_values::read_value(&mut replica, ADDRESSES)?;
         let removed_by: Vec<[u8; 32]> = local_values::read_value(&mut replica, REMOVED_BY)?;
         let introduction = local_values::read_value(&mut replica, INTRODUCTION)?;
-        let is_example = local_values::read_value(&mut replica, EXAMPLE)?;
         let workspace = Arc::new(replica.snapshot_with_drafts());
         let contact_log = Arc::new(replica.contact_log());
         let files = WorkspaceFiles::open(FileStore::new(dir.files_path()))?;
@@ -214,14 +213,13 @@ impl OpenWorkspace {
             requested_mode: None,
             switched_at: None,
             settings: LocalSettings::default(),
-            is_example,
+            is_example: false,
             relay_move: relay_move::KnownMove::default(),
             network: None,
             links: BTreeMap::new(),
             last_link: 0,
             gossip: Routine::every(GOSSIP_INTERVAL),
             save: Routine::every(SAVE_INTERVAL),
-
             unstored_records: ReceivedRecords::new(),
             has_changed: false,
             pending_replies: PendingReplies::default(),
@@ -265,6 +263,7 @@ impl OpenWorkspace {
 
     /// Reads what earlier runs have stored, and continues their work.
     fn resume(&mut self) -> Result<(), CommandError> {
+        self.is_example = local_values::read_value(&mut self.replica, EXAMPLE)?;
         self.read_shared_values()?;
         self.read_relay_move();
         self.mode = self.mode_for_run();

@@ -27,12 +27,12 @@ pub(super) fn run(
     window: &dyn Window,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    out.raw(write_manual(muster, &window.shortcuts())?.as_bytes())
+    out.raw(write_manual(&muster, &window.shortcuts())?.as_bytes())
 }
 
 /// Writes the manual page of `muster` as roff. `shortcuts` are the keys that work on every page of
 /// the window.
-fn write_manual(muster: Command, shortcuts: &[(String, &str)]) -> io::Result<String> {
+fn write_manual(muster: &Command, shortcuts: &[(String, &str)]) -> io::Result<String> {
     let mut page = Vec::new();
     let man = Man::new(muster.clone()).title("MUSTER").manual("Muster");
     man.render_title(&mut page)?;
@@ -41,7 +41,7 @@ fn write_manual(muster: Command, shortcuts: &[(String, &str)]) -> io::Result<Str
     man.render_description_section(&mut page)?;
     man.render_options_section(&mut page)?;
     Roff::new().control("SH", ["COMMANDS"]).to_writer(&mut page)?;
-    write_commands(&muster, "muster", &mut page)?;
+    write_commands(muster, "muster", &mut page)?;
     let mut rest = Roff::new();
     describe_window(shortcuts, &mut rest);
     describe_environment(&mut rest);

@@ -58,7 +58,7 @@ impl<'a> LastingFault<'a> {
         match (health, self.fault) {
             (Health::Working, _) => self.set_fault(None),
             (Health::Faulty, None) => {
-                self.set_fault(Some(SyncFault { since: now, is_notified: false }))
+                self.set_fault(Some(SyncFault { since: now, is_notified: false }));
             }
             // Last week's fault may be over, and today's may only be a keychain that starts late.
             (Health::Faulty, Some(known))
