@@ -16,7 +16,7 @@ use std::{
 };
 
 use muster_base::ids::DeviceId;
-use muster_core::use_case::commands::Dial;
+use muster_core::use_case::node_calls::Dial;
 use muster_model::snapshot::Phase;
 use muster_sync::{
     format::address::NetworkMode,

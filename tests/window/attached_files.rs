@@ -120,10 +120,9 @@ fn a_file_dropped_on_an_answer_is_attached_to_it() {
     let path = folder.path().join("log.txt");
     std::fs::write(&path, "what happened").unwrap();
     drop_file(&mut window, &path);
-    let request = "Attached(\"log.txt\", 13 bytes)";
-    let is_requested =
-        happens(&mut window, |_| fake_node.requested().iter().any(|it| it.contains(request)));
-    assert!(is_requested, "{:?}", fake_node.requested());
+    assert!(happens(&mut window, |_| !fake_node.state().changesets.is_empty()));
+    let saved = format!("{:?}", fake_node.state().changesets);
+    assert!(saved.contains("log.txt") && saved.contains("13 bytes"), "{saved}");
     assert!(shows(&window, "Encrypting the file"));
 }
 

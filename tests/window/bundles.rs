@@ -8,7 +8,7 @@ use egui_kittest::{
     kittest::{By, Queryable as _},
 };
 use muster_base::ids::WorkspaceId;
-use muster_core::{navigation::screen::Screen, use_case::commands::ImportBundle};
+use muster_core::{navigation::screen::Screen, use_case::node_calls::ImportBundle};
 use muster_model::snapshot::snapshot_diff::SnapshotDiff;
 use muster_sync::{
     format::{

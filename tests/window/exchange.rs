@@ -4,7 +4,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
-use muster_core::{navigation::screen::Screen, use_case::commands::ReplaceRecoveryCode};
+use muster_core::{navigation::screen::Screen, use_case::node_calls::ReplaceRecoveryCode};
 use muster_model::control::op::Role;
 use muster_sync::{
     format::{

@@ -16,7 +16,7 @@ use muster_base::{
 };
 use muster_core::{
     text::advice::Advice,
-    use_case::commands::{NoteHandouts, RecordRequests},
+    use_case::node_calls::{NoteHandouts, RecordRequests},
 };
 use muster_intake::ask::Ask;
 use muster_model::{

@@ -2,7 +2,7 @@
 
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use muster_base::time::Timestamp;
-use muster_core::{navigation::screen::Screen, use_case::commands::GoOnline};
+use muster_core::{navigation::screen::Screen, use_case::node_calls::GoOnline};
 use muster_demo::DemoWindow;
 use muster_model::control::{
     ReviewState,

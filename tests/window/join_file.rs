@@ -3,7 +3,7 @@
 use std::fs;
 
 use muster_base::ids::{DeviceId, WorkspaceId};
-use muster_core::{navigation::screen::Screen, use_case::commands::AnswerRequestFile};
+use muster_core::{navigation::screen::Screen, use_case::node_calls::AnswerRequestFile};
 use muster_model::control::op::Role;
 use muster_sync::{
     format::{address::NetworkMode, ticket},

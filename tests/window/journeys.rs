@@ -6,7 +6,7 @@ use egui_kittest::Harness;
 use muster_base::ids::NodeId;
 use muster_core::{
     navigation::screen::Screen, setup::create::CreateWorkspace, text::advice::english_refusal,
-    use_case::commands::EraseRecoveryCode,
+    use_case::node_calls::EraseRecoveryCode,
 };
 use muster_model::{
     content::{agreement::Agreement, edit::Edit},

@@ -133,8 +133,8 @@ fn the_first_review_starts_with_one_click_and_the_user_answers_everything() {
     assert!(!shows_text(&window, "Version"));
     let requested = start(&mut window, &fake_node);
     assert!(requested.contains("CreateAssessment") && requested.contains("Security programme"));
-    let review = "baselines: {}, title: \"2026 H2\", secrecy: Blind, due: Some(Date(2026-12-05))";
-    assert!(requested.contains(review), "{requested}");
+    let review = "title: \"2026 H2\", secrecy: Blind, due: Some(Date(2026-12-05))";
+    assert!(requested.contains(review) && !requested.contains("baselines"), "{requested}");
     let mara = format!("({:?}, ", person(&empty_workspace(), MARA));
     assert_eq!(requested.matches(&mara).count(), framework().dimensions().len());
 }

@@ -10,7 +10,7 @@ use egui_kittest::{
 use muster_base::ids::{EnvelopeId, MemberId};
 use muster_core::{
     navigation::screen::Screen, setup::protect_key::ProtectKey,
-    use_case::commands::EraseRecoveryCode,
+    use_case::node_calls::EraseRecoveryCode,
 };
 use muster_model::{
     content::edit::Edit,

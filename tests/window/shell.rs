@@ -131,7 +131,7 @@ fn text_grows_and_shrinks_with_the_keyboard() {
 #[test]
 fn identical_refusals_show_one_message_which_stays_until_closed() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
-    super::open_workspace_on(&mut window, Screen::Plan);
+    open_workspace_on(&mut window, Screen::Plan);
     for _ in 0..2 {
         let refused = Err(window_advice(&CommandError::Refused(Refusal::ReviewClosed)));
         window.state_mut().run_case(super::Unchecked(Edit::Submit(ReviewId::from_bytes([3; 16]))));

@@ -36,8 +36,9 @@ fn a_second_workspace_gets_the_known_name_and_a_placeholder_of_its_own() {
     go_to(&mut window, Screen::Welcome);
     press_key(&mut window, egui::Key::Enter);
     let expected =
-        r#"CreateWorkspace { name: "My organisation 2", me: "Mara", device: "This computer" }"#;
-    assert_eq!(fake_node.requested(), [expected]);
+        r#"CreateWorkspace { name: "My organisation 2", me: "Mara", device: "This computer","#;
+    let [request] = fake_node.requested().try_into().unwrap();
+    assert!(request.starts_with(expected), "{request:.200}");
 }
 
 #[test]

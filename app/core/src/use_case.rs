@@ -14,7 +14,7 @@
 //! `muster-report` and `muster-intake`.
 
 pub mod app_node;
-pub mod commands;
+pub mod node_calls;
 mod prepared;
 pub mod undo;
 

@@ -17,7 +17,7 @@ use muster_core::{
     result::overview::SiteSummary,
     setup::{example, recovery::Recovery},
     text::{i18n::tr, labels, refusal},
-    use_case::commands::{RemoveWorkspace, Unlock, UnlockFromKeychain},
+    use_case::node_calls::{RemoveWorkspace, Unlock, UnlockFromKeychain},
 };
 use muster_sync::format::bundle::Passphrase;
 use muster_system::{background::BackgroundState, local_time};

@@ -337,7 +337,7 @@ fn an_unrated_essential_is_named_and_holds_up_the_signature() {
     assert_eq!(brief(&ana)["headline"], "No tier yet: Backup and restore needs a rating");
     let finishing = ana.run(&["review", "finish"]);
     assert_says(&finishing.err, &["There is no tier without a rating for"]);
-    assert!(ana.review().phase() != Phase::Finished);
+    assert_ne!(ana.review().phase(), Phase::Finished);
 }
 
 #[test]

@@ -118,5 +118,5 @@ fn a_plan_that_has_changed_since_the_user_saw_it_is_not_signed() {
     let workspace = ana.snapshot().workspace.id;
     let committed = ana.with_node(async |node| node.commit(workspace, finish).await);
     assert!(matches!(committed, Err(CommandError::Refused(Refusal::PlanMoved))), "{committed:?}");
-    assert!(ana.review().phase() != Phase::Finished);
+    assert_ne!(ana.review().phase(), Phase::Finished);
 }

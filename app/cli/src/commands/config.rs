@@ -9,7 +9,7 @@ use muster_core::{
         relay_move::{self, LeftBehind},
     },
     text::{advice, i18n::tr},
-    use_case::commands::{EndRelayMove, SetDirectSync, SetProxy, SetRelayConsent},
+    use_case::node_calls::{EndRelayMove, SetDirectSync, SetProxy, SetRelayConsent},
 };
 use muster_report::profile::{ProfileFile, ProfileText};
 use muster_sync::{

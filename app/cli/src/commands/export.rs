@@ -10,7 +10,7 @@ use muster_core::{
     plan::dates,
     result::export::ReviewExport,
     text::{i18n::tr, labels},
-    use_case::commands::NoteBundleSaved,
+    use_case::node_calls::NoteBundleSaved,
 };
 use muster_formats::answers::sheet::SheetForm;
 use muster_report::{

@@ -9,7 +9,7 @@ use muster_base::{
 use muster_core::{
     setup::folder as folder_text,
     text::{advice, i18n::tr},
-    use_case::commands::{Dial, GoOnline},
+    use_case::node_calls::{Dial, GoOnline},
 };
 use muster_model::{control::Member, snapshot::Workspace};
 use muster_sync::{

@@ -23,7 +23,7 @@ impl Command {
     ) -> Result<(), Failure> {
         match self {
             Self::Completions(args) => completions::run(&args, muster, out),
-            Self::Man(_) => man::run(muster, window, out),
+            Self::Man(_) => man::run(&muster, window, out),
         }
     }
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 use muster_core::{
     collect::delivery::describe_reply,
     text::{explain::describe_bundle_refusals, i18n::tr, labels, news},
-    use_case::commands::ImportBundle,
+    use_case::node_calls::ImportBundle,
 };
 use muster_sync::{
     format::bundle::{BundleCover, BundleError, LockKind, MAX_BUNDLE, RequestFile},

@@ -1,7 +1,8 @@
 //! Erasing the notes of a review, and other devices' erasures that wait in this device's backups.
 
 use muster_core::{
-    setup::folder::describe_pending_erasure, text::unfinished, use_case::commands::ConfirmErasures,
+    setup::folder::describe_pending_erasure, text::unfinished,
+    use_case::node_calls::ConfirmErasures,
 };
 use muster_sync::node::state::SyncedWorkspace;
 

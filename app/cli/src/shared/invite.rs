@@ -13,7 +13,7 @@ use muster_core::{
         tickets::MakeTickets,
     },
     setup::folder::shared_folder,
-    use_case::commands::{NoteHandouts, SetDirectSync},
+    use_case::node_calls::{NoteHandouts, SetDirectSync},
 };
 use muster_intake::ask::people_list;
 use muster_model::{content::edit::Contact, rights::refusal::Refusal, snapshot::Workspace};

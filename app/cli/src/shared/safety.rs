@@ -12,7 +12,7 @@ use muster_core::{
         },
     },
     tr,
-    use_case::commands::{EraseRecoveryCode, NoteSafetyStep},
+    use_case::node_calls::{EraseRecoveryCode, NoteSafetyStep},
 };
 use muster_sync::{
     format::keys::identity::RecoverySecret,

@@ -5,7 +5,7 @@ use muster_base::ids::{InviteId, MemberId, NodeId, ReviewId};
 use muster_core::{
     navigation::screen::Screen,
     text::{i18n::tr, labels, refusal},
-    use_case::commands::RecordRequests,
+    use_case::node_calls::RecordRequests,
 };
 use muster_model::{
     control::{Invite, op::RenameTarget},

@@ -23,7 +23,7 @@ use muster_core::{
         i18n::{self, tr},
         labels::why_unusable,
     },
-    use_case::{CaseError, commands::NoteHandouts},
+    use_case::{CaseError, node_calls::NoteHandouts},
 };
 use muster_intake::{
     ask::{outbox, request::RequestText},

@@ -7,7 +7,7 @@ use muster_core::{
     import::file_kind::client_file_name,
     setup::safety,
     text::{escape_xml, i18n::tr},
-    use_case::commands::EraseRecoveryCode,
+    use_case::node_calls::EraseRecoveryCode,
 };
 use muster_sync::{format::keys::identity::RecoverySecret, node::state::SyncedWorkspace};
 use muster_system::decrypted_copies::DecryptedCopy;

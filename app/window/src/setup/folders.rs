@@ -15,7 +15,7 @@ use muster_core::{
         day::format_ago,
         i18n::tr,
     },
-    use_case::commands::RemoveFolder,
+    use_case::node_calls::RemoveFolder,
 };
 use muster_model::snapshot::Workspace;
 use muster_sync::{

@@ -9,7 +9,7 @@ use muster_core::{
     import::file_kind::FileKind,
     people::waiting::WaitingItem,
     text::{advice::Advice, i18n::tr},
-    use_case::commands::AnswerRequestFile,
+    use_case::node_calls::AnswerRequestFile,
 };
 use muster_sync::{
     format::bundle::RequestFile,

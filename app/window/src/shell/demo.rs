@@ -7,7 +7,7 @@ use muster_core::{
     navigation::screen::Screen,
     people::devices::DeviceAgreement,
     text::{advice::Advice, i18n::tr},
-    use_case::commands::GoOnline,
+    use_case::node_calls::GoOnline,
 };
 use muster_demo::Colleagues;
 use muster_sync::{format::address::NetworkMode, node::state::SyncedWorkspace};

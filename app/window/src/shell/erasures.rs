@@ -3,7 +3,7 @@
 
 use egui::{Frame, Panel, Ui};
 use muster_core::{
-    setup::folder::describe_pending_erasure, text::i18n::tr, use_case::commands::ConfirmErasures,
+    setup::folder::describe_pending_erasure, text::i18n::tr, use_case::node_calls::ConfirmErasures,
 };
 use muster_sync::{node::state::SyncedWorkspace, transport::folder::PendingErasure};
 

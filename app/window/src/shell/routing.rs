@@ -2,7 +2,7 @@
 //! to each other.
 
 use muster_core::{
-    navigation::screen::Screen, text::i18n::tr, use_case::commands::ReplaceRecoveryCode,
+    navigation::screen::Screen, text::i18n::tr, use_case::node_calls::ReplaceRecoveryCode,
 };
 
 use super::{continuation, correct, dropped_files, page_states::ShellContext, steps, versions};

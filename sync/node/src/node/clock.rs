@@ -24,11 +24,16 @@ pub fn set_thread_offset(days: i64) {
 }
 
 /// Reads the wall clock, which can jump in both directions. A time before 1970 is returned as zero.
-#[expect(clippy::disallowed_methods, reason = "this is the node's clock")]
 pub fn now() -> Timestamp {
+    let offset = thread_offset().saturating_mul(DAY_MS.cast_signed());
+    Timestamp(system_now().0.saturating_add_signed(offset))
+}
+
+/// Like [`now`] without the thread's offset, for comparing with the times of files.
+#[expect(clippy::disallowed_methods, reason = "this is the node's clock")]
+pub(super) fn system_now() -> Timestamp {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    let millis = u64::try_from(since.as_millis()).unwrap_or(u64::MAX);
-    Timestamp(millis.saturating_add_signed(thread_offset().saturating_mul(DAY_MS.cast_signed())))
+    Timestamp(u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
 }
 
 /// Returns whether this machine was suspended between two ticks: they are 15 seconds apart instead

@@ -56,12 +56,12 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         Edit::Finish { review: _, fingerprint, note, author } => {
             vec![fingerprint.clone(), note.clone(), author.clone().unwrap_or_default()]
         }
-        Edit::OpenWithQuestions { open: _, baselines: _ } => Vec::new(),
         Edit::CorrectReview { review: _, reason } => vec![reason.clone()],
         Edit::Rename { of: _, to } => vec![to.clone()],
         Edit::SetDue { review: _, due } => due.iter().map(ToString::to_string).collect(),
         // These edits only change a state that is tested elsewhere.
         Edit::AskToSign { review: _, add: _, remove: _ }
+        | Edit::OpenWithQuestions { open: _, baselines: _ }
         | Edit::RevokeInvite(_)
         | Edit::Accept(_)
         | Edit::Refuse(_)

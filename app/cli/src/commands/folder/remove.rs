@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use muster_core::{
     setup::add_folder::is_same_place,
     text::i18n::tr,
-    use_case::commands::{RemoveFolder, TurnFolderOff},
+    use_case::node_calls::{RemoveFolder, TurnFolderOff},
 };
 use muster_sync::transport::folder::FolderKind;
 use serde_json::json;

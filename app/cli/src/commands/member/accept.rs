@@ -6,7 +6,7 @@ use muster_core::{
     collect::delivery::{ReceivedAnswers, received_answers},
     import::file_kind::FileKind,
     people::waiting::WaitingItem,
-    use_case::commands::AnswerRequestFile,
+    use_case::node_calls::AnswerRequestFile,
 };
 use muster_model::people::DecideRequest;
 use muster_sync::{

@@ -4,7 +4,7 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::{example, recovery::Recovery},
     text::{i18n::tr, labels},
-    use_case::commands::RemoveWorkspace,
+    use_case::node_calls::RemoveWorkspace,
 };
 use muster_sync::node::{clock, state::UnopenedWorkspace};
 use serde_json::json;

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use muster_core::use_case::commands::{EraseRecoveryCode, ReplaceRecoveryCode};
+use muster_core::use_case::node_calls::{EraseRecoveryCode, ReplaceRecoveryCode};
 use muster_model::rights::Permission;
 use serde_json::json;
 

@@ -23,11 +23,11 @@ use crate::{
 pub(crate) struct Args;
 
 pub(super) fn run(
-    muster: Command,
+    muster: &Command,
     window: &dyn Window,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    out.raw(write_manual(&muster, &window.shortcuts())?.as_bytes())
+    out.raw(write_manual(muster, &window.shortcuts())?.as_bytes())
 }
 
 /// Writes the manual page of `muster` as roff. `shortcuts` are the keys that work on every page of
@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn the_manual_describes_every_command_and_every_page() {
-        let page = write_manual(CliArgs::command(), &[]).unwrap();
+        let page = write_manual(&CliArgs::command(), &[]).unwrap();
         for command in CliArgs::command().get_subcommands() {
             let heading = format!(".SS \"muster {}\"", command.get_name());
             assert!(page.contains(&heading), "{heading}");

@@ -7,7 +7,7 @@ use muster_core::{
     collect::contact::ContactState,
     import::merge::{OlderValues, first_day},
     text::{i18n::tr, labels},
-    use_case::commands::RecordRequests,
+    use_case::node_calls::RecordRequests,
 };
 use muster_intake::response::{
     self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,

@@ -7,7 +7,7 @@ use egui::{Context, OpenUrl};
 use muster_core::{
     collect::contact::ContactStatus,
     text::i18n::{self, tr},
-    use_case::commands::NoteBundleSaved,
+    use_case::node_calls::NoteBundleSaved,
 };
 use muster_intake::{
     ask::{Ask, AskPurpose, AskTarget, RequestFile, answers::EmailAnswers},

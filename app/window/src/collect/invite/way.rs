@@ -7,7 +7,7 @@ use muster_core::{
         network_mode::{self, suggested_sync},
     },
     text::i18n::tr,
-    use_case::commands::{SetDirectSync, TurnFolderOff},
+    use_case::node_calls::{SetDirectSync, TurnFolderOff},
 };
 use muster_sync::{
     format::{address::NetworkMode, direct_sync::DirectSync},

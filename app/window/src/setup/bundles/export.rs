@@ -7,7 +7,7 @@ use muster_base::ids::{MemberId, WorkspaceId};
 use muster_core::{
     import::file_kind::FileKind,
     text::{advice::Advice, i18n::tr, labels},
-    use_case::commands::NoteBundleSaved,
+    use_case::node_calls::NoteBundleSaved,
 };
 use muster_sync::node::command::ExportedFile;
 use muster_system::output_files;

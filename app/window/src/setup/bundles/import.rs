@@ -11,7 +11,7 @@ use muster_core::{
     navigation::{self, screen::Screen},
     next_step::{self, Situation},
     text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels},
-    use_case::commands::ImportBundle,
+    use_case::node_calls::ImportBundle,
 };
 use muster_sync::{
     format::bundle::{LockKind, Passphrase},

@@ -1,7 +1,7 @@
 //! The network on Sync and backup: the state of the relay, and the addresses of devices.
 
 use egui::Ui;
-use muster_core::{setup::network_mode, text::i18n::tr, use_case::commands::Dial};
+use muster_core::{setup::network_mode, text::i18n::tr, use_case::node_calls::Dial};
 use muster_sync::{format::address::NetworkMode, node::state::SyncState};
 
 use super::data::parse_address;

@@ -8,7 +8,7 @@ use muster_core::{
         relay_move::{self, LeftBehind},
     },
     text::i18n::tr,
-    use_case::commands::{
+    use_case::node_calls::{
         DeclineTeamFolder, EndRelayMove, SetDirectSync, SetRelayConsent, TurnFolderOff,
     },
 };

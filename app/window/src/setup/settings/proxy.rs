@@ -4,7 +4,7 @@
 use egui::Ui;
 use muster_core::{
     text::{advice, i18n::tr},
-    use_case::commands::SetProxy,
+    use_case::node_calls::SetProxy,
 };
 use muster_sync::transport::net::ProxyUrl;
 

@@ -75,7 +75,7 @@ impl NodeActor {
         let kind = StepKind::DeleteOutgoingMails;
         self.unfinished.retain(|it| it.kind != kind);
         for dir in self.workspace_dirs().unwrap_or_default() {
-            if let Err(err) = dir.remove_old_outgoing_mails(clock::now()) {
+            if let Err(err) = dir.remove_old_outgoing_mails(clock::system_now()) {
                 let path = dir.folder().join(REQUESTS_FOLDER);
                 self.unfinished.push(UnfinishedStep::new(dir.workspace(), kind, path, &err));
             }

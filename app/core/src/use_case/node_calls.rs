@@ -26,7 +26,7 @@ use crate::text::advice;
 
 /// Defines a use case for each line `Name { arguments } = function => Reply;`. The function takes
 /// the node and the arguments.
-macro_rules! commands {
+macro_rules! node_calls {
     ($($name:ident { $($field:ident: $type:ty),* } = $function:path => $reply:ty;)*) => {$(
         #[doc = concat!("Calls `", stringify!($function), "`.")]
         #[derive(Debug)]
@@ -53,7 +53,7 @@ macro_rules! commands {
     )*};
 }
 
-commands! {
+node_calls! {
     RemoveWorkspace { workspace: WorkspaceId } = NodeHandle::remove_workspace => ();
     Unlock { workspace: WorkspaceId, passphrase: Passphrase } = NodeHandle::unlock => ();
     UnlockFromKeychain {} = unlock_from_keychain => ();
