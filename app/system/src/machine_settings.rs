@@ -252,7 +252,7 @@ mod tests {
             ("relays = ['*.example.org']", "is not the address of a relay"),
             ("relays = []\nsuggested-relay = 'a.example.org'", "isn't among"),
             ("download = \"https://a.example.org\\nCall us\"", "is not a web address"),
-            ("\0\0\0", "line 1"),
+            ("\0\0\0", "not text"),
         ] {
             let settings = read(text);
             let SettingsFile::Damaged { reason, .. } = &settings.file else { panic!("{text}") };
