@@ -73,6 +73,7 @@ const MARKUP: &[&str] = &[
     "core/src/navigation/guide.rs",
     "core/src/result/export.rs",
     "core/src/setup/library.rs",
+    "core/src/text.rs",
     "core/src/text/i18n/catalog.rs",
     "core/src/text/i18n/locale.rs",
     "core/src/text/money.rs",

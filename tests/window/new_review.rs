@@ -179,7 +179,7 @@ fn a_new_review_is_written_with_its_assessment_and_leads_to_the_next_step() {
         assert_eq!(window.state().state().screen, next);
         assert_eq!(window.state().state().review, Some(ReviewId::of_op(opened)));
         assert_eq!(fake_node.requested().len(), 1, "nothing is opened twice");
-        assert!(shows(&window, "2026 H2 has started"));
+        assert!(shows(&window, "Autumn has started"));
     }
 }
 

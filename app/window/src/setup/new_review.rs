@@ -16,7 +16,7 @@ use muster_core::{
     people::team,
     setup::{defaults, start_review::StartReview},
     text::{advice::Advice, i18n::tr},
-    use_case::{Outcome, Prepared, Saved},
+    use_case::{Prepared, Saved},
 };
 use muster_model::{
     rights::Permission,
@@ -70,7 +70,7 @@ struct Opening {
     workspace: WorkspaceId,
     /// The page on which it was started. The user is led on only from there.
     screen: Screen,
-    task: Task<Outcome<Saved>>,
+    task: Task<Saved>,
 }
 
 impl NewReviewState {
@@ -129,7 +129,7 @@ pub fn start_next(cx: &mut PageContext<'_, PageState>, baselines: Option<BTreeSe
 
 fn begin_opening(cx: &mut PageContext<'_, PageState>, workspace: &Workspace, case: StartReview) {
     let opening =
-        Opening { workspace: workspace.id, screen: cx.state.screen, task: cx.start_quietly(case) };
+        Opening { workspace: workspace.id, screen: cx.state.screen, task: cx.start(case) };
     cx.page_state.new_review.opening = Some(opening);
 }
 
@@ -296,11 +296,11 @@ pub fn continue_opening(cx: &mut PageContext<'_, PageState>) {
             let headline = tr!("new-review-not-opened", why = &error.headline);
             cx.show_failure(Advice::new(headline, error.remedy));
         }
-        Some(Ok(outcome)) => {
+        Some(Ok(saved)) => {
             cx.page_state.new_review.forms.remove(&opening.workspace);
             let has_stayed =
                 cx.state.workspace == Some(opening.workspace) && cx.state.screen == opening.screen;
-            if has_stayed && let Some((workspace, id)) = cx.workspace().zip(outcome.facts.opened) {
+            if has_stayed && let Some((workspace, id)) = cx.workspace().zip(saved.opened) {
                 let asks_others = std::mem::take(&mut cx.page_state.new_review.asks_others);
                 let next = if workspace.is_alone() && !asks_others {
                     Screen::Answer
@@ -309,8 +309,6 @@ pub fn continue_opening(cx: &mut PageContext<'_, PageState>) {
                 };
                 cx.effects.extend([Effect::ShowReview(id), Effect::Go(next)]);
             }
-            // It comes last, because going to a page closes earlier messages.
-            cx.show_outcome(&outcome);
         }
     }
 }
