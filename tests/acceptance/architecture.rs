@@ -480,7 +480,7 @@ fn front_ends_neither_reach_hidden_answers_nor_decide_what_is_hidden() {
     assert!(problems.is_empty(), "use `snapshot::visible` instead:\n{}", problems.join("\n"));
 }
 
-/// What the front ends may not do, the code that would do it, and the files that are excepted.
+/// Rules for the front ends: a fault, the code that would commit it, and the excepted files.
 const FRONT_END_RULES: &[(&str, &[&str], &[&str])] = &[
     ("reaches past `AppNode`", &["NodeHandle", "open_node", "node::start"], &[]),
     (

@@ -1,4 +1,4 @@
-//! What a new user begins with: the first organisation, review and people.
+//! A new user's first organisation, review and people.
 
 use crate::support::devices::Device;
 

@@ -1,9 +1,9 @@
-//! What a review is, and how far it has come. Neither needs the answers of a finished review.
+//! The kind and the phase of a review. Neither needs the answers of a finished review.
 
 use super::{Review, Workspace};
 use crate::control::ReviewState;
 
-/// Where the levels of a review come from.
+/// The source of a review's levels.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReviewKind {
     /// People are asked.
@@ -15,7 +15,7 @@ pub enum ReviewKind {
     Imported,
 }
 
-/// How far a review has come.
+/// A stage in a review's life.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Phase {
     /// People answer.
