@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
-use crate::{exact::Exact, language::COMMON_WORDS};
+use crate::language::COMMON_WORDS;
 
 /// Codes of ISO 4217 that can be typed. Other words, such as “Mio”, must not pass as a currency.
 /// Currencies with three decimals are left out.
@@ -69,11 +69,6 @@ pub enum AmountError {
 }
 
 impl Money {
-    /// Returns the amount in the currency's unit; `None` if it is absurdly large.
-    pub fn amount(&self) -> Option<Exact> {
-        Exact::whole(self.cents.try_into().ok()?).checked_div(&Exact::whole(100))
-    }
-
     /// Parses an amount with its currency before or after it. Without one, `default` applies.
     ///
     /// `group_mark` separates thousands in the writer's language, if that is known. Any other

@@ -209,9 +209,7 @@ pub fn rank_questions<'a>(
 ) -> Vec<QuestionStanding<'a>> {
     let mut all = Vec::new();
     for (top, dimension) in framework.dimensions().iter().zip(&outcome.dimensions) {
-        let mut to_visit = vec![top];
-        while let Some(question) = to_visit.pop() {
-            to_visit.extend(question.children.iter().rev());
+        for question in top.subtree() {
             let target = inputs.targets.get(&question.id);
             let Some(mut entry) = standing(framework, outcome, question, dimension, target) else {
                 continue;

@@ -148,13 +148,7 @@ impl Framework {
 
     /// Returns every node, parents before children, in the order of the pack.
     pub fn nodes(&self) -> Vec<&Node> {
-        let mut nodes = Vec::new();
-        let mut to_visit: Vec<&Node> = self.pack.nodes.iter().rev().collect();
-        while let Some(node) = to_visit.pop() {
-            nodes.push(node);
-            to_visit.extend(node.children.iter().rev());
-        }
-        nodes
+        self.pack.nodes.iter().flat_map(Node::subtree).collect()
     }
 
     /// Returns the active questions, in the order of the pack.
@@ -404,17 +398,24 @@ impl Node {
         self.assessable && self.status == NodeStatus::Live
     }
 
+    /// Returns this node and all nodes below it, parents first, in the order of the framework.
+    pub fn subtree(&self) -> impl Iterator<Item = &Self> {
+        let mut to_visit = vec![self];
+        std::iter::from_fn(move || {
+            let node = to_visit.pop()?;
+            to_visit.extend(node.children.iter().rev());
+            Some(node)
+        })
+    }
+
+    /// Returns whether `id` is this node or one below it.
+    pub fn contains(&self, id: &NodeId) -> bool {
+        self.subtree().any(|it| it.id == *id)
+    }
+
     /// Returns the questions at and below this node, in the order of the framework.
     pub fn questions(&self) -> Vec<&Self> {
-        let mut questions = Vec::new();
-        let mut to_visit = vec![self];
-        while let Some(node) = to_visit.pop() {
-            if node.is_question() {
-                questions.push(node);
-            }
-            to_visit.extend(node.children.iter().rev());
-        }
-        questions
+        self.subtree().filter(|it| it.is_question()).collect()
     }
 }
 

@@ -568,5 +568,5 @@ fn level_of(value: &MappedValue) -> Option<usize> {
 
 fn median(mut numbers: Vec<Exact>) -> Option<Exact> {
     numbers.sort();
-    Some(numbers.get(numbers.len().checked_sub(1)? / 2)?.midpoint(numbers.get(numbers.len() / 2)?))
+    muster_base::exact::median(&numbers)
 }

@@ -453,11 +453,7 @@ fn dimension_titles(framework: &Framework) -> BTreeMap<NodeId, String> {
     let mut titles = BTreeMap::new();
     for dimension in framework.dimensions() {
         let title = framework.localized(&dimension.text);
-        let mut to_visit = vec![dimension];
-        while let Some(node) = to_visit.pop() {
-            titles.insert(node.id.clone(), title.to_owned());
-            to_visit.extend(node.children.iter());
-        }
+        titles.extend(dimension.subtree().map(|it| (it.id.clone(), title.to_owned())));
     }
     titles
 }

@@ -276,13 +276,7 @@ pub(crate) fn is_withdrawal(text: &str) -> bool {
 
 /// Returns every node, parents first.
 pub(crate) fn all_nodes(pack: &Pack) -> Vec<&Node> {
-    let mut nodes = Vec::new();
-    let mut to_visit: Vec<&Node> = pack.nodes.iter().rev().collect();
-    while let Some(node) = to_visit.pop() {
-        nodes.push(node);
-        to_visit.extend(node.children.iter().rev());
-    }
-    nodes
+    pack.nodes.iter().flat_map(Node::subtree).collect()
 }
 
 /// Converts a text to a short identifier of lower-case letters, digits and hyphens.
@@ -433,7 +427,8 @@ pub(crate) enum ScoringRule {
 fn top_level_kind(pack: &Pack) -> Option<&str> {
     let kind = pack.nodes.first()?.kind.as_str();
     let is_common = pack.nodes.iter().all(|it| it.kind == kind);
-    let is_used_below = pack.nodes.iter().flat_map(|it| &it.children).any(|it| has_kind(it, kind));
+    let mut below = pack.nodes.iter().flat_map(|it| it.subtree().skip(1));
+    let is_used_below = below.any(|it| it.kind == kind);
     (is_common && !is_used_below).then_some(kind)
 }
 
@@ -491,10 +486,6 @@ fn tag_unscored(node: &mut Node, scales: &BTreeMap<ScaleId, bool>, counted: &mut
         }
     }
     node.children.iter_mut().for_each(|it| tag_unscored(it, scales, counted));
-}
-
-fn has_kind(node: &Node, kind: &str) -> bool {
-    node.kind == kind || node.children.iter().any(|it| has_kind(it, kind))
 }
 
 fn any_scored(node: &Node, scales: &BTreeMap<ScaleId, bool>) -> bool {

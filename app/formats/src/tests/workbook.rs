@@ -62,19 +62,8 @@ fn a_workbook_that_claims_more_texts_than_it_holds_is_refused() {
 fn a_single_distant_cell_takes_little_memory() {
     let rows =
         [vec!["id".to_owned(), "question".to_owned()], vec!["a".to_owned(), "Locked?".to_owned()]];
-    let bytes = workbook::write_workbook(&[("list".to_owned(), rows.to_vec())]).unwrap();
-    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
-    let mut parts = Vec::new();
-    for index in 0..archive.len() {
-        let mut part = archive.by_index(index).unwrap();
-        let mut text = String::new();
-        std::io::Read::read_to_string(&mut part, &mut text).unwrap();
-        let far = "<row r=\"1048576\"><c r=\"XFD1048576\" t=\"inlineStr\"><is><t>far</t></is></c></row></sheetData>";
-        parts.push((part.name().unwrap().into_owned(), text.replace("</sheetData>", far)));
-    }
-    let parts: Vec<(&str, &[u8])> =
-        parts.iter().map(|(name, xml)| (name.as_str(), xml.as_bytes())).collect();
-    let bytes = zip_files(&parts);
+    let far = "<row r=\"1048576\"><c r=\"XFD1048576\" t=\"inlineStr\"><is><t>far</t></is></c></row></sheetData>";
+    let bytes = altered_workbook(rows.to_vec(), &[("</sheetData>", far)]);
     let found = import_framework(
         &SourceFile { path: "book.xlsx", bytes: &bytes },
         &ImportOptions::default(),

@@ -14,30 +14,19 @@ use crate::{
         flat::FlatFramework,
     },
     score::{
-        self, AnswerChange, ConditionOutcome, LadderOutcome, QuestionValue, ReviewOutcome,
-        ScoringInputs, ladder, live::LiveScoring, measure_inputs::ScoringScheme,
-        respondents::QuestionState,
+        self, AnswerChange, LadderOutcome, QuestionValue, ReviewOutcome, ScoringInputs, ladder,
+        live::LiveScoring, measure_inputs::ScoringScheme, respondents::QuestionState,
     },
 };
 
 /// The next rung of a ladder, and what is missing for it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NextRung {
-    /// The ladder.
-    pub ladder: LadderId,
-    /// Its title.
-    pub title: String,
     /// Node of the ladder; `None` for the whole framework.
     pub node: Option<NodeId>,
-    /// The next rung.
-    pub next: RungId,
-    /// Its name.
+    /// Name of the rung.
     pub name: String,
-    /// Meaning in one sentence; may be empty.
-    pub meaning: String,
-    /// Conditions that don't hold.
-    pub conditions: Vec<ConditionOutcome>,
-    /// Questions that these conditions require and that aren't met yet, in the order of the
+    /// Questions that its conditions require and that aren't met yet, in the order of the
     /// framework.
     pub questions: Vec<NodeId>,
 }
@@ -115,21 +104,13 @@ impl<'a> RungFinder<'a> {
         }
         let stopped_by = outcome.stopped_by.as_ref()?;
         let next = ladder.rungs.iter().position(|it| it.id == *stopped_by)?;
-        let rung = ladder.rungs.get(next)?;
         let rung_outcome = outcome.rungs.get(next)?;
         let node_index = outcome.node.as_ref().and_then(|it| self.flat().node_index(it));
         let node_index = node_index.unwrap_or_else(|| self.flat().root());
         let questions = self.questions_for_rung(index, next, node_index);
-        let conditions =
-            rung_outcome.conditions.iter().filter(|it| it.holds != Some(true)).cloned();
         Some(NextRung {
-            ladder: ladder.id.clone(),
-            title: outcome.title.clone(),
             node: outcome.node.clone(),
-            next: rung.id.clone(),
             name: rung_outcome.name.clone(),
-            meaning: self.framework.pack().localized(&rung.text).to_owned(),
-            conditions: conditions.collect(),
             questions: questions.into_iter().filter_map(|it| self.flat().id(it)).collect(),
         })
     }

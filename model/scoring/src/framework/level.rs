@@ -80,12 +80,8 @@ impl Framework {
     /// the same one on all these scales, and no other level has that number.
     pub fn level_number_at(&self, node: &Node, id: &OptionId) -> Option<usize> {
         let mut numbers: BTreeSet<(usize, &OptionId)> = BTreeSet::new();
-        let mut to_visit = vec![node];
-        while let Some(node) = to_visit.pop() {
-            if let Some(scale) = node.is_question().then(|| self.scale_of(node)).flatten() {
-                numbers.extend(scale.numbered_levels().map(|(number, level)| (number, &level.id)));
-            }
-            to_visit.extend(&node.children);
+        for scale in node.questions().into_iter().filter_map(|it| self.scale_of(it)) {
+            numbers.extend(scale.numbered_levels().map(|(number, level)| (number, &level.id)));
         }
         let mut numbers_of_level =
             numbers.iter().filter(|(_, level)| *level == id).map(|(number, _)| *number);

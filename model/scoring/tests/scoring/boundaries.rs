@@ -13,7 +13,7 @@ use muster_scoring::{
 const DEFAULT_FRAMEWORK: &[u8] =
     include_bytes!("../../../../assets/frameworks/five-dimensions.yaml");
 
-fn parse_framework(pack: &[u8]) -> Framework {
+pub(super) fn parse_framework(pack: &[u8]) -> Framework {
     Framework::parse(pack, "pack.yaml").unwrap_or_else(|problems| {
         let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
         panic!("{}", lines.join("\n"))

@@ -83,10 +83,7 @@ nodes:
 "#;
 
 fn parse_framework(pack: &str) -> Framework {
-    Framework::parse(pack.as_bytes(), "pack.yaml").unwrap_or_else(|problems| {
-        let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        panic!("{}", lines.join("\n"))
-    })
+    crate::boundaries::parse_framework(pack.as_bytes())
 }
 
 fn member(name: &str) -> MemberId {

@@ -185,11 +185,6 @@ impl ActionField {
             Self::Routine => "routine",
         }
     }
-
-    /// Returns the field called `name`.
-    pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|it| it.name() == name)
-    }
 }
 
 impl fmt::Display for ActionField {

@@ -44,15 +44,7 @@ impl<'a> SuccessorNodes<'a> {
 
     /// Returns the questions at or below a node of the earlier version.
     pub(crate) fn questions_below(&self, id: &NodeId) -> Vec<&'a NodeId> {
-        let mut questions = Vec::new();
-        let mut to_visit: Vec<&Node> = self.before.node(id).into_iter().collect();
-        while let Some(node) = to_visit.pop() {
-            if node.is_question() {
-                questions.push(&node.id);
-            }
-            to_visit.extend(&node.children);
-        }
-        questions
+        self.before.node(id).into_iter().flat_map(Node::questions).map(|it| &it.id).collect()
     }
 
     /// Returns the successor of a node. A question has one only if it became exactly one question.

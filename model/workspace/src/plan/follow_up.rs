@@ -124,11 +124,7 @@ pub struct WriteSummary {
 impl Intent for WriteSummary {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let text = self.text.trim().to_owned();
-        context.workspace.may(if text.is_empty() {
-            Permission::Judge
-        } else {
-            Permission::WriteFindings(self.review)
-        })?;
+        context.workspace.may(permission_to_write(&text, self.review))?;
         LimitedText::Summary.check_length(&text, MAX_JUDGEMENT_TEXT)?;
         let review = context.workspace.review(self.review)?;
         let result = review.shareable().ok().and_then(|it| it.result.as_deref());
@@ -141,6 +137,10 @@ impl Intent for WriteSummary {
             Some(FollowUpValue::Summary(summary)),
         ))
     }
+}
+
+fn permission_to_write(text: &str, review: ReviewId) -> Permission {
+    if text.is_empty() { Permission::Judge } else { Permission::WriteFindings(review) }
 }
 
 /// Sets the report's paragraph on a dimension. An empty text removes it.
@@ -158,11 +158,7 @@ pub struct WriteParagraph {
 impl Intent for WriteParagraph {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let text = self.text.trim().to_owned();
-        context.workspace.may(if text.is_empty() {
-            Permission::Judge
-        } else {
-            Permission::WriteFindings(self.review)
-        })?;
+        context.workspace.may(permission_to_write(&text, self.review))?;
         LimitedText::Paragraph.check_length(&text, MAX_PARAGRAPH)?;
         let review = context.workspace.review(self.review)?;
         let key = FollowUpKey::Paragraph(review.id, self.dimension.clone());

@@ -52,13 +52,7 @@ impl ReviewedAssessment {
     /// Returns its framework, or the reason why this device has none.
     pub fn framework<'a>(&'a self, workspace: &'a Workspace) -> Result<&'a Framework, Refusal> {
         Ok(match self {
-            Self::Existing(id) => {
-                let assessment = workspace.assessments.get(id).ok_or(Refusal::NoAssessment)?;
-                workspace
-                    .frameworks
-                    .get(&assessment.framework)
-                    .ok_or_else(|| workspace.why_no_pack(assessment.framework))?
-            }
+            Self::Existing(id) => workspace.planning_framework(*id)?,
             Self::Migrated(migrate) => &migrate.to,
             Self::New(create, _) => &create.framework,
         })

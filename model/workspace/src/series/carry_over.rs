@@ -46,13 +46,6 @@ pub struct CarryOver {
     pub actions_without_node: Vec<ActionId>,
 }
 
-impl CarryOver {
-    /// Returns whether nothing is carried over.
-    pub fn is_empty(&self) -> bool {
-        self.settings.is_empty() && self.entries.is_empty()
-    }
-}
-
 /// Returns the content that an assessment keeps when its framework changes from `before` to
 /// `after`.
 pub fn carry_over(

@@ -111,18 +111,15 @@ impl Framework {
     /// Returns the fewest nodes that assign the questions for which `is_wanted` holds, and no
     /// others but the closing question, which all people get.
     pub fn fewest_nodes(&self, is_wanted: impl Fn(&NodeId) -> bool) -> Vec<NodeId> {
-        fn has_any(node: &Node, matches: &dyn Fn(&Node) -> bool) -> bool {
-            matches(node) || node.children.iter().any(|it| has_any(it, matches))
-        }
         let is_unwanted =
             |it: &Node| it.is_question() && !is_wanted(&it.id) && !self.is_closing_question(&it.id);
         let mut nodes = Vec::new();
         let mut to_visit: Vec<&Node> = self.dimensions().iter().rev().collect();
         while let Some(node) = to_visit.pop() {
-            if !has_any(node, &|it| is_wanted(&it.id)) {
+            if !node.subtree().any(|it| is_wanted(&it.id)) {
                 continue;
             }
-            if is_wanted(&node.id) || !has_any(node, &is_unwanted) {
+            if is_wanted(&node.id) || !node.subtree().any(is_unwanted) {
                 nodes.push(node.id.clone());
             } else {
                 to_visit.extend(node.children.iter().rev());

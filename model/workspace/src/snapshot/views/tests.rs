@@ -230,6 +230,18 @@ impl World {
         self.write_in_dossier(who, DossierEdit::Agree { review, question, agreed: Some(agreement) })
     }
 
+    /// Lets two people edit the dossier, without knowing of each other's edit.
+    fn writes_concurrently(&mut self, edits: [(&str, DossierEdit); 2]) -> &mut Self {
+        let prepared = edits.map(|(who, edit)| {
+            let payload = Dossier(&self.dossier).prepare_edit(device(who), Timestamp(5), &[edit]);
+            (device(who), payload.unwrap())
+        });
+        for (who, payload) in prepared {
+            self.add_envelope(who, StreamId::dossier(assessment_id()), &payload);
+        }
+        self
+    }
+
     /// Records an envelope with `payload`, and applies its edit to the lane or dossier.
     fn add_envelope(&mut self, author: DeviceId, stream: StreamId, payload: &[u8]) -> &mut Self {
         let envelope = op(&format!("change {}", self.changes.len()));

@@ -40,18 +40,9 @@ impl World {
         one: (&str, u8, ActionEntry),
         two: (&str, u8, ActionEntry),
     ) -> &mut Self {
-        let stream = StreamId::dossier(assessment_id());
-        let prepared = [one, two].map(|(who, label, entry)| {
-            let edit = DossierEdit::Plan { action: action_id(label), entry };
-            (
-                device(who),
-                Dossier(&self.dossier).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap(),
-            )
-        });
-        for (who, payload) in prepared {
-            self.add_envelope(who, stream, &payload);
-        }
-        self
+        self.writes_concurrently([one, two].map(|(who, label, entry)| {
+            (who, DossierEdit::Plan { action: action_id(label), entry })
+        }))
     }
 }
 

@@ -62,18 +62,10 @@ impl World {
         one: (&str, Setting),
         two: (&str, Setting),
     ) -> &mut Self {
-        let stream = StreamId::dossier(assessment_id());
-        let prepared = [one, two].map(|(who, setting)| {
-            let edit = DossierEdit::Set { review: Some(review_id("r")), setting };
-            (
-                device(who),
-                Dossier(&self.dossier).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap(),
-            )
-        });
-        for (who, payload) in prepared {
-            self.add_envelope(who, stream, &payload);
-        }
-        self
+        let review = Some(review_id("r"));
+        self.writes_concurrently(
+            [one, two].map(|(who, setting)| (who, DossierEdit::Set { review, setting })),
+        )
     }
 }
 
