@@ -334,21 +334,12 @@ impl Ask {
         if self.purpose == AskPurpose::Thanks {
             return Ok(outbox::compose_thanks(context, &members, sync_files));
         }
+        let compose_news = |text| Ok(outbox::compose_news(context, text, &members, sync_files));
         if self.purpose == AskPurpose::NewRelay {
-            return Ok(outbox::compose_news(
-                context,
-                context.write_new_relay(),
-                &members,
-                sync_files,
-            ));
+            return compose_news(context.write_new_relay());
         }
         if self.purpose == AskPurpose::Update {
-            return Ok(outbox::compose_news(
-                context,
-                context.write_update_request(),
-                &members,
-                sync_files,
-            ));
+            return compose_news(context.write_update_request());
         }
         match &self.target {
             AskTarget::Outbox(_) | AskTarget::Mails(_) => {

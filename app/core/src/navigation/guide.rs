@@ -79,21 +79,6 @@ impl Guide {
         Self::Admin,
     ];
 
-    /// Returns its name on the command line.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Respondent => "respondent",
-            Self::Guest => "guest",
-            Self::Facilitator => "facilitator",
-            Self::Consultant => "consultant",
-            Self::Leader => "leader",
-            Self::Exercise => "exercise",
-            Self::Relay => "relay",
-            Self::It => "it",
-            Self::Admin => "admin",
-        }
-    }
-
     fn files(self, locale: Locale) -> GuideFiles {
         match self {
             Self::Respondent => guide_files!(locale, "respondent"),
@@ -151,7 +136,7 @@ mod tests {
     fn each_guide_is_short_and_has_numbered_steps() {
         for guide in Guide::ALL {
             for locale in Locale::ALL {
-                let name = guide.name();
+                let name = format!("{guide:?}").to_lowercase();
                 assert!(guide.files(locale).markdown.starts_with("# "), "{name}");
                 let pages = if guide == Guide::Exercise { 3 } else { 1 };
                 assert!(

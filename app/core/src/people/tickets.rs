@@ -60,10 +60,7 @@ impl MakeTickets {
     pub fn for_person(person: &InvitePerson, context: CaseContext<'_>) -> Result<Self, CaseError> {
         let context = context.for_intents()?;
         let (terms, changeset) = person.prepare(&context)?;
-        Ok(Self {
-            changeset,
-            ..Self::new(context.workspace.id, vec![WantedInvitation::with_terms(terms)])
-        })
+        Ok(Self::single(context.workspace.id, terms, changeset))
     }
 
     /// Invites a new device of a member.
@@ -76,10 +73,11 @@ impl MakeTickets {
     pub fn for_guest(guest: MemberId, context: CaseContext<'_>) -> Result<Self, CaseError> {
         let context = context.for_intents()?;
         let (terms, changeset) = InviteGuest(guest).prepare(&context)?;
-        Ok(Self {
-            changeset,
-            ..Self::new(context.workspace.id, vec![WantedInvitation::with_terms(terms)])
-        })
+        Ok(Self::single(context.workspace.id, terms, changeset))
+    }
+
+    fn single(workspace: WorkspaceId, terms: InvitationTerms, changeset: Changeset) -> Self {
+        Self { changeset, ..Self::new(workspace, vec![WantedInvitation::with_terms(terms)]) }
     }
 
     /// Gives the invitations the email address of their one recipient.

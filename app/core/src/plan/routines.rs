@@ -66,23 +66,19 @@ impl FigureText {
         let unit = unit_name(figure.unit, if *value == Exact::one() { 1 } else { 2 });
         Self {
             value: format!("{number} {unit}").trim_end().to_owned(),
-            caption: caption(figure).to_owned(),
+            caption: Self::caption_of(figure).to_owned(),
         }
     }
 
     /// Returns the words behind a value of `figure`, in the current language.
     pub fn caption_of(figure: &RoutineFigure) -> &str {
-        caption(figure)
+        framework::in_language(&figure.text, i18n::current_locale().code())
     }
 
     /// Returns value and caption as one phrase.
     pub fn phrase(&self) -> String {
         format!("{} {}", self.value, self.caption)
     }
-}
-
-fn caption(figure: &RoutineFigure) -> &str {
-    framework::in_language(&figure.text, i18n::current_locale().code())
 }
 
 /// Returns the name of `unit` as it follows the number `n`.
@@ -152,7 +148,7 @@ impl PlanRoutine {
     pub fn figure_label(&self) -> Option<String> {
         let figure = self.figure.as_ref()?;
         Some(labels::capitalize(
-            format!("{} {}", unit_name(figure.unit, 2), caption(figure)).trim(),
+            format!("{} {}", unit_name(figure.unit, 2), FigureText::caption_of(figure)).trim(),
         ))
     }
 

@@ -61,9 +61,9 @@ impl LeftBehind {
         let n = names.len();
         (n > 0).then(|| {
             if self.is_about_token {
-                tr!("state-token-members", names = join(&names), n = n)
+                tr!("state-token-members", names = labels::join_names(&names), n = n)
             } else {
-                tr!("state-move-members", names = join(&names), n = n)
+                tr!("state-move-members", names = labels::join_names(&names), n = n)
             }
         })
     }
@@ -73,9 +73,9 @@ impl LeftBehind {
         let n = self.invited.len();
         (n > 0).then(|| {
             if self.is_about_token {
-                tr!("state-token-invited", names = join(&self.invited))
+                tr!("state-token-invited", names = labels::join_names(&self.invited))
             } else {
-                tr!("state-move-invited", names = join(&self.invited), n = n)
+                tr!("state-move-invited", names = labels::join_names(&self.invited), n = n)
             }
         })
     }
@@ -98,8 +98,4 @@ fn is_left_behind(
     let has_had_chance = now >= relay_move.end()
         && (!peer.was_connected || peer.last_seen.is_some_and(|it| it > relay_move.at));
     synced.sync.switches.left_behind.contains(device) && !has_had_chance
-}
-
-fn join(names: &[String]) -> String {
-    labels::join_names(&names.iter().map(String::as_str).collect::<Vec<_>>())
 }

@@ -83,8 +83,8 @@ impl UseCase for Restore {
             workspace.current_review().map_or_default(|it| workspace.invited_people(it));
         invited.retain(|name| workspace.requests.values().all(|it| it.name != *name));
         if !invited.is_empty() && folder::shared_folder(&synced.sync).is_none() {
-            let names: Vec<&str> = invited.iter().map(String::as_str).collect();
-            details.insert(0, tr!("welcome-restored-invited", names = labels::join_names(&names)));
+            details
+                .insert(0, tr!("welcome-restored-invited", names = labels::join_names(&invited)));
         }
         for review in workspace.reviews.values() {
             let title = tr!("labels-quoted", text = &review.title);

@@ -100,7 +100,6 @@ pub fn describe_older_devices(synced: &SyncedWorkspace) -> Option<Advice> {
             older.map(|it| tr!("versions-device-of", name = &member.name, device = &it.name)),
         );
     }
-    let names: Vec<&str> = names.iter().map(String::as_str).collect();
     let headline = tr!("versions-older-devices", names = labels::join_names(&names));
     (!names.is_empty()).then(|| Advice::new(headline, tr!("versions-older-devices-means")))
 }

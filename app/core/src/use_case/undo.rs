@@ -5,9 +5,7 @@ mod words;
 
 use std::{collections::VecDeque, sync::Arc};
 
-use muster_base::ids::{
-    ActionId, AssessmentId, EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId,
-};
+use muster_base::ids::{ActionId, EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId};
 use muster_model::{
     content::{
         action::{ActionEntry, ActionField, ActionPlan},
@@ -15,7 +13,6 @@ use muster_model::{
         edit::{Edit, GuestEdit},
         free_text::{FreeTextEdit, LineTopic},
     },
-    control::op::RenameTarget,
     document::DossierView,
     intent::Changeset,
     snapshot::Workspace,
@@ -506,7 +503,7 @@ pub fn written_answers(edit: &Edit) -> Option<WrittenAnswers<'_>> {
 /// Returns the edit that undoes a correction of a name, a due date or a review.
 fn undo_correction(workspace: &Workspace, edit: &Edit) -> Option<(Edit, UndoSubject)> {
     if let Edit::Rename { of, to } = edit {
-        let before = current_name(workspace, *of)?;
+        let before = workspace.name_of(*of)?.to_owned();
         Some((Edit::Rename { of: *of, to: before }, UndoSubject::Name(to.trim().to_owned())))
     } else if let Edit::SetDue { review, .. } = edit {
         let due = workspace.reviews.get(review)?.due;
@@ -518,23 +515,6 @@ fn undo_correction(workspace: &Workspace, edit: &Edit) -> Option<(Edit, UndoSubj
     } else {
         None
     }
-}
-
-/// Returns the current name of `target`.
-fn current_name(workspace: &Workspace, target: RenameTarget) -> Option<String> {
-    let assessment = |id: AssessmentId| workspace.assessments.get(&id);
-    let name = match target {
-        RenameTarget::Workspace => &workspace.name,
-        RenameTarget::Member(id) => &workspace.members.get(&id)?.name,
-        RenameTarget::Device(id) => {
-            let mut devices = workspace.members.values().flat_map(|it| &it.devices);
-            &devices.find(|it| it.device == id)?.name
-        }
-        RenameTarget::Assessment(id) => &assessment(id)?.title,
-        RenameTarget::Scope(id) => &assessment(id)?.scope,
-        RenameTarget::Review(id) => &workspace.reviews.get(&id)?.title,
-    };
-    Some(name.clone())
 }
 
 /// Returns the subject of a change of settings.

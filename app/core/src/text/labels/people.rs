@@ -109,11 +109,7 @@ pub fn device_name(workspace: &Workspace, device: Option<DeviceId>) -> String {
     if device == workspace.device {
         return tr!("labels-device-this").to_owned();
     }
-    let member_and_card = workspace.members.values().find_map(|member| {
-        let card = member.devices.iter().find(|it| it.device == device)?;
-        Some((member, card))
-    });
-    match member_and_card {
+    match workspace.device_of_member(device) {
         Some((member, card)) if Some(member.id) == workspace.me => card.name.clone(),
         Some((member, card)) => tr!("labels-device-of", device = &card.name, member = &member.name),
         None => tr!("labels-device-id", id = device.short()),

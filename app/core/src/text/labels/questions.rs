@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_base::{
     exact::Exact,
-    ids::{NodeId, OptionId, RungId},
+    ids::{NodeId, OptionId},
 };
 use muster_model::snapshot::Review;
 use muster_scoring::{
@@ -153,27 +153,9 @@ pub fn tier(tier: Option<&Tier>) -> String {
     tier.map_or(tr!("results-not-determined"), |it| &it.name).to_owned()
 }
 
-/// Returns the name of the tier `id`, if the framework has it.
-pub fn tier_name<'a>(framework: &'a Framework, id: &RungId) -> Option<&'a str> {
-    let mut rungs = framework.pack().ladders.iter().flat_map(|it| &it.rungs);
-    let rung = rungs.find(|it| it.id == *id)?;
-    let name = framework.localized(&rung.name);
-    Some(if name.is_empty() { rung.id.as_str() } else { name })
-}
-
 /// Returns the dimension that contains `question`, with its index.
 pub fn dimension_of<'a>(framework: &'a Framework, question: &NodeId) -> Option<(usize, &'a Node)> {
-    let contains = |top: &Node| {
-        let mut to_visit = vec![top];
-        while let Some(node) = to_visit.pop() {
-            if node.id == *question {
-                return true;
-            }
-            to_visit.extend(node.children.iter());
-        }
-        false
-    };
-    framework.dimensions().iter().enumerate().find(|(_, it)| contains(it))
+    framework.dimensions().iter().enumerate().find(|(_, it)| it.contains(question))
 }
 
 /// Returns whether the levels of `question` are known by their labels, such as “Not met”, and not
@@ -222,13 +204,7 @@ pub(crate) fn subject_in_sentence(framework: &Framework, question: &Node) -> Str
 pub(crate) fn short_node_title(framework: &Framework, id: &NodeId) -> String {
     let Some(node) = framework.node(id) else { return id.to_string() };
     let title = framework.localized(&node.text);
-    if !node.is_question() && !title.is_empty() {
-        title.to_owned()
-    } else if node.reference.is_empty() {
-        node.id.to_string()
-    } else {
-        node.reference.clone()
-    }
+    if !node.is_question() && !title.is_empty() { title.to_owned() } else { short_name(node) }
 }
 
 #[cfg(test)]

@@ -58,9 +58,10 @@ pub fn count(n: usize, one: &str, many: &str) -> String {
 }
 
 /// Joins names to a list: `Mara, Jonas and Li`. A list of names like `Berg, Ida` gets semicolons.
-pub fn join_names(names: &[&str]) -> String {
+pub fn join_names(names: &[impl AsRef<str>]) -> String {
+    let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
     let separator = if names.iter().all(|it| it.contains(", ")) { "; " } else { ", " };
-    match names {
+    match names.as_slice() {
         [] => tr!("labels-nobody").to_owned(),
         [one] => (*one).to_owned(),
         [rest @ .., last] => tr!("labels-and", names = rest.join(separator), last = *last),

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{
-    ids::{DeviceId, EditId},
+    ids::{AssessmentId, DeviceId, EditId},
     time::Timestamp,
 };
 use muster_model::{
