@@ -42,11 +42,6 @@ pub struct FileContent {
     pub bytes: Vec<u8>,
 }
 
-/// Lets the user choose a file, and reads it.
-pub fn open_file(ctx: &Context, title: &str) -> Task<FileContent, String> {
-    open_with(ctx, title, read_small_file)
-}
-
 /// Reads a file that was dropped on the window.
 pub fn read_dropped(ctx: &Context, path: PathBuf) -> Task<FileContent, String> {
     Task::spawn(ctx.clone(), move || Some(read_small_file(&path)))
@@ -170,8 +165,7 @@ pub fn is_document(name: &str) -> bool {
         "pdf", "png", "pptx", "rtf", "tif", "tiff", "txt", "webp", "xlsx", "xml", "yaml", "yml",
     ];
 
-    let extension = Path::new(name).extension().map(|it| it.to_string_lossy().to_lowercase());
-    extension.is_some_and(|it| documents.contains(&it.as_str()))
+    extension_of(Path::new(name)).is_some_and(|it| documents.contains(&it.as_str()))
 }
 
 /// Returns whether `path` has the extension of a spreadsheet or a CSV file.

@@ -37,7 +37,7 @@ pub mod tell;
 pub mod unsent;
 pub mod use_case;
 
-use std::{mem::swap, sync::Arc};
+use std::{mem::swap, path::PathBuf, sync::Arc};
 
 use muster_base::{ids::NodeId, time::Timestamp};
 use muster_core::{
@@ -204,18 +204,29 @@ impl<'a, D> PageContext<'a, D> {
         self.show_failure(window_advice(err));
     }
 
+    /// Shows a message with a headline and a remedy, which may be empty.
+    pub fn show(
+        &mut self,
+        kind: ToastKind,
+        headline: impl Into<String>,
+        remedy: impl Into<String>,
+    ) {
+        self.push_effect(Effect::ShowMessage(kind, headline.into(), remedy.into()));
+    }
+
     /// Shows a message that something is done.
     pub fn show_done(&mut self, headline: impl Into<String>) {
-        self.push_effect(Effect::ShowMessage(ToastKind::Done, headline.into(), String::new()));
+        self.show(ToastKind::Done, headline, "");
     }
 
     /// Shows a warning as a message.
     pub fn show_warning(&mut self, headline: &str, remedy: &str) {
-        self.push_effect(Effect::ShowMessage(
-            ToastKind::Warning,
-            headline.to_owned(),
-            remedy.to_owned(),
-        ));
+        self.show(ToastKind::Warning, headline, remedy);
+    }
+
+    /// Shows a message about the file that was saved at `path`, and offers to open it.
+    pub fn show_saved_file(&mut self, path: PathBuf, headline: impl Into<String>, remedy: &str) {
+        self.push_effect(Effect::ShowSavedFile(path, headline.into(), remedy.to_owned()));
     }
 
     /// Remembers the names of this person and device, to suggest them for the next workspace.
@@ -233,8 +244,7 @@ impl<'a, D> PageContext<'a, D> {
 
     /// Shows a failed request as a message.
     pub fn show_failure(&mut self, failure: Advice) {
-        let Advice { headline, remedy } = failure;
-        self.push_effect(Effect::ShowMessage(ToastKind::Error, headline, remedy));
+        self.show(ToastKind::Error, failure.headline, failure.remedy);
     }
 
     /// Returns the reason why the user can't do something in the workspace shown, for a disabled

@@ -12,7 +12,7 @@ use super::{
     interview::LastChange,
     save_answer,
 };
-use crate::{command::Effect, page::PageContext, state::toasts::ToastKind};
+use crate::{page::PageContext, state::toasts::ToastKind};
 
 /// Basis of an answer, before the date of a test is known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -93,7 +93,7 @@ fn report_dropped_basis(cx: &mut PageContext<'_, AnswerPageState>, old: &Answer,
         let basis = labels::describe_basis(old.basis, &old.evidence);
         let headline = tr!("answer-basis-dropped", basis = basis);
         let remedy = tr!("answer-basis-dropped-remedy").to_owned();
-        cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy));
+        cx.show(ToastKind::Done, headline, remedy);
     }
 }
 

@@ -51,32 +51,24 @@ pub(super) fn comes_first(context: &AnswerContext<'_>) -> bool {
     UserPart::of(context.workspace) == UserPart::TakesPart && is_done
 }
 
+fn own_context<'a>(cx: &'a PageContext<'_, AnswerPageState>) -> Option<AnswerContext<'a>> {
+    let ShownReview { workspace, review, framework } = cx.shown()?;
+    let pending = &cx.page_state.pending;
+    Some(AnswerContext { workspace, review, framework, guest: None, pending })
+}
+
 /// Returns whether the user has entered something in the review shown that only Send passes on.
 pub fn has_unsent_input(cx: &PageContext<'_, AnswerPageState>) -> bool {
-    let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return false };
-    let context = AnswerContext {
-        workspace,
-        review,
-        framework,
-        guest: None,
-        pending: &cx.page_state.pending,
-    };
+    let Some(context) = own_context(cx) else { return false };
     let is_typing =
         cx.page_state.typed.iter().any(|(place, it)| it.dirty && context.contains(place));
     context.refusal().is_none()
-        && (context.has_drafts() || is_typing && workspace.keeps_drafts(review))
+        && (context.has_drafts() || is_typing && context.workspace.keeps_drafts(context.review))
 }
 
 /// Returns whether the user has answered all their questions, or has sent them before.
 pub fn is_ready_to_send(cx: &PageContext<'_, AnswerPageState>) -> bool {
-    let Some(ShownReview { workspace, review, framework }) = cx.shown() else { return false };
-    let context = AnswerContext {
-        workspace,
-        review,
-        framework,
-        guest: None,
-        pending: &cx.page_state.pending,
-    };
+    let Some(context) = own_context(cx) else { return false };
     let page = AnswerPage::new(&context, None, &cx.page_state.flagged, None);
     page.progress.is_complete()
         || page.is_submitted

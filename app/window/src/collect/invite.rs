@@ -238,11 +238,7 @@ fn finish_files(cx: &mut PageContext<'_, PageState>) {
                 note_handout(cx, id);
             }
             let headline = tr!("invite-saved", path = path.display().to_string());
-            cx.push_effect(Effect::ShowSavedFile(
-                path,
-                headline,
-                tr!("invite-saved-about").to_owned(),
-            ));
+            cx.show_saved_file(path, headline, tr!("invite-saved-about"));
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, tr!("bundles-another-place"))),
         None => {}

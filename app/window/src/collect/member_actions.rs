@@ -21,7 +21,6 @@ use muster_sync::node::command::SyncSummary;
 use super::{PageState, invite};
 use crate::{
     bridge::requests::SyncBeforeRemoval,
-    command::Effect,
     page::PageContext,
     route::Route,
     state::toasts::ToastKind,
@@ -126,7 +125,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             send_request(cx, request);
             if let Some(sentence) = folder_warning {
                 let headline = tr!("people-step-left").to_owned();
-                cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, sentence));
+                cx.show(ToastKind::Done, headline, sentence);
             }
         }
         (DialogResult::Open | DialogResult::With(_) | DialogResult::Dismissed, _) => {}

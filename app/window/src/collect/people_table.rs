@@ -1,6 +1,6 @@
 //! The table of people on Collect. On a narrow page each person takes two lines.
 
-use egui::{Frame, Margin, Role, Stroke, Ui, UiBuilder, Vec2, WidgetInfo};
+use egui::{Margin, Role, Ui, UiBuilder, Vec2, WidgetInfo};
 use muster_core::{people::assignment, text::i18n::tr};
 use muster_model::{people::sharing::Share, snapshot::Phase};
 
@@ -89,12 +89,7 @@ pub(super) fn ui(
         words.are_in([&it.name, route_label(it.route), &it.dimensions, &it.state])
     };
     let rows: Vec<&CollectRow> = page.rows.iter().filter(matches).collect();
-    let colors = theme::colors(ui);
-    let frame = Frame::new()
-        .fill(colors.card)
-        .stroke(Stroke::new(1.0, colors.line))
-        .corner_radius(theme::CORNER_CARD)
-        .inner_margin(Margin::symmetric(16, 8));
+    let frame = layout::card_frame(theme::colors(ui)).inner_margin(Margin::symmetric(16, 8));
     let shown = frame.show(ui, |ui| {
         ui.set_width(ui.available_width());
         ui.spacing_mut().item_spacing.y = theme::S;

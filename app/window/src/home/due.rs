@@ -72,11 +72,7 @@ pub(super) fn finish_saving(cx: &mut PageContext<'_, HomeState>) {
     match cx.page_state.calendar.take() {
         Some(Ok(path)) => {
             let headline = tr!("home-calendar-saved", path = path.display().to_string());
-            cx.push_effect(Effect::ShowSavedFile(
-                path,
-                headline,
-                tr!("home-calendar-import").to_owned(),
-            ));
+            cx.show_saved_file(path, headline, tr!("home-calendar-import"));
         }
         Some(Err(reason)) => cx.show_failure(Advice::new(reason, tr!("bundles-another-place"))),
         None => {}

@@ -256,11 +256,7 @@ fn draw_questions(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, mut form: Im
                 cx.shared.packs.read_again();
                 let headline =
                     tr!("frameworks-kept", title = framework.localized(&framework.pack().title));
-                return cx.push_effect(Effect::ShowMessage(
-                    ToastKind::Done,
-                    headline,
-                    tr!("frameworks-kept-remedy").to_owned(),
-                ));
+                return cx.show(ToastKind::Done, headline, tr!("frameworks-kept-remedy"));
             };
             cx.show_warning(tr!("tables-not-imported"), &advice::io_message(&err));
         }

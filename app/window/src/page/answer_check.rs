@@ -8,7 +8,6 @@ use egui::Ui;
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::{
     collect::late,
-    navigation::screen::Screen,
     result::remarks,
     text::{explain::describe_alarm, i18n::tr, labels},
 };
@@ -185,8 +184,7 @@ pub fn draw_lost_changes<D>(
                 let name = tr!("overview-answer-again-what", what = &lost.headline);
                 if Button::secondary(tr!("overview-answer-again")).name(&name).ui(ui).clicked() {
                     cx.push_effect(Effect::ShowReview(*review));
-                    cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
-                    cx.push_effect(Effect::Go(Screen::Answer));
+                    cx.go_to_answer(question);
                 }
             }
         });

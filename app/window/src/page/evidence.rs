@@ -146,8 +146,7 @@ fn announce_saved_file<D>(cx: &mut PageContext<'_, D>) {
         None => {}
         Some(Ok(path)) => {
             let headline = tr!("answer-saved", file = path.display().to_string());
-            let sentence = tr!("answer-not-sealed").to_owned();
-            cx.push_effect(Effect::ShowSavedFile(path, headline, sentence));
+            cx.show_saved_file(path, headline, tr!("answer-not-sealed"));
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, tr!("bundles-another-place"))),
     }

@@ -87,9 +87,4 @@ impl<K: PartialEq, V: Send + 'static> BackgroundMemo<K, V> {
     pub fn latest(&self) -> Option<(&K, &Arc<V>)> {
         self.latest.as_ref().and_then(|(key, model)| Some((key, model.as_ref()?)))
     }
-
-    /// Returns whether a model is being computed.
-    pub fn is_running(&self) -> bool {
-        self.running.is_some()
-    }
 }

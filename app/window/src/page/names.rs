@@ -90,12 +90,6 @@ pub fn draw_fields<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) -> Option<&'stat
     why_not
 }
 
-/// Saves the names that were typed into the fields.
-pub fn save<D>(cx: &mut PageContext<'_, D>) {
-    // A dropped task reports its failure as a message.
-    drop(save_with_task(cx));
-}
-
 /// Returns the changes for the names that were typed, and remembers the user's own. The caller
 /// writes them together with its other edits.
 pub fn confirm<D>(cx: &mut PageContext<'_, D>) -> Vec<Rename> {
@@ -113,8 +107,7 @@ pub fn confirm<D>(cx: &mut PageContext<'_, D>) -> Vec<Rename> {
     names
 }
 
-/// Saves the names like [`save`], for a caller that has to wait for them. The task is idle if there
-/// are none to save.
+/// Saves the names that were typed into the fields. The task is idle if there are none to save.
 pub fn save_with_task<D>(cx: &mut PageContext<'_, D>) -> Task<Saved> {
     let names = confirm(cx);
     if names.is_empty() {

@@ -1,7 +1,7 @@
 //! Frame, rows and columns of the two tables on Plan. In a narrow window a title has a line of its
 //! own.
 
-use egui::{Align, AsIdSalt, Color32, Frame, Layout, Margin, RichText, Role, Stroke, Ui, Vec2};
+use egui::{Align, AsIdSalt, Color32, Frame, Layout, Margin, RichText, Role, Ui, Vec2};
 
 use crate::{
     theme,
@@ -46,10 +46,7 @@ pub(super) enum Column {
 /// Draws the frame of a table, its `headings` in the order of the columns, and its `rows`.
 pub(super) fn table(ui: &mut Ui, columns: Columns, headings: &[&str], rows: impl FnOnce(&mut Ui)) {
     let colors = theme::colors(ui);
-    let frame = Frame::new()
-        .fill(colors.card)
-        .stroke(Stroke::new(1.0, colors.line))
-        .corner_radius(theme::CORNER_CARD);
+    let frame = layout::card_frame(colors).inner_margin(0);
     let content = |ui: &mut Ui| {
         ui.spacing_mut().item_spacing = Vec2::ZERO;
         let mut headings = headings.iter().copied();

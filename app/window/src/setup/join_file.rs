@@ -127,11 +127,7 @@ fn draw_progress(
                 ToastKind::Warning
             };
             cx.push_effect(Effect::Open(file.workspace));
-            cx.push_effect(Effect::ShowMessage(
-                kind,
-                tr!("join-file-answer", name = &file.name),
-                answers.describe().to_owned(),
-            ));
+            cx.show(kind, tr!("join-file-answer", name = &file.name), answers.describe());
             return JoinFileStage::Closed;
         }
         return finish(request, result);
@@ -148,11 +144,7 @@ fn draw_finished(
     let FinishedFile { request, result, saving } = &mut finished;
     if let Some(path) = saving.finish() {
         let headline = tr!("bundles-saved", file = path.display().to_string());
-        cx.push_effect(Effect::ShowSavedFile(
-            path,
-            headline,
-            tr!("join-file-answer-about").to_owned(),
-        ));
+        cx.show_saved_file(path, headline, tr!("join-file-answer-about"));
         return JoinFileStage::Closed;
     }
     let pressed = dialog::show(ui, tr!("join-file"), WIDTH, |ui| {

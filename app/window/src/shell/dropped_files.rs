@@ -29,7 +29,6 @@ use crate::{
     intake::answer_table,
     page::rights,
     setup::{bundles, frameworks, join_file, restore, welcome},
-    state::toasts::ToastKind,
     task::Task,
     theme,
     widgets::{dialog, text},
@@ -172,7 +171,7 @@ fn advance_queue(ctx: &egui::Context, cx: &mut ShellContext<'_>) {
         queue.push_front(batch);
         if is_new && n > 0 {
             let headline = tr!("dropped-waiting", n = n);
-            cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, String::new()));
+            cx.show_done(headline);
         }
         return;
     }

@@ -32,7 +32,7 @@ pub(super) fn draw_notice(ui: &mut Ui, cx: &mut ShellContext<'_>) {
             .iter()
             .map(|it| labels::member_name(workspace, *it))
             .collect();
-        let names = labels::join_names(&names.iter().map(String::as_str).collect::<Vec<_>>());
+        let names = labels::join_names(&names);
         if !names.is_empty() {
             feedback::notice(
                 ui,

@@ -242,7 +242,8 @@ pub fn quoted<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> InnerRespon
     })
 }
 
-fn card_frame(colors: &theme::ThemeColors) -> Frame {
+/// Returns the frame of a card.
+pub fn card_frame(colors: &theme::ThemeColors) -> Frame {
     Frame::new()
         .fill(colors.card)
         .stroke(Stroke::new(1.0, colors.line))

@@ -59,12 +59,7 @@ pub fn centred_title(ui: &mut Ui, headline: &str) {
 
 /// Draws a chip without an icon, for a word that says it all.
 pub fn pill(ui: &mut Ui, label: &str, pair: theme::ColorPair) {
-    let galley = paint::line(ui, label, TextStyle::Small, f32::INFINITY);
-    let (rect, response) =
-        ui.allocate_exact_size(Vec2::new(galley.size().x + 18.0, 20.0), Sense::hover());
-    ui.painter().rect_filled(rect, 10.0, pair.fill);
-    paint::start_at(ui.painter(), rect.left_center() + Vec2::new(9.0, 0.0), galley, pair.ink);
-    response.widget_info(|| WidgetInfo::labeled(Role::Label, true, label));
+    super::cell::pill(ui, label, pair, None);
 }
 
 /// Draws `icon` on a disc. Screen readers get its `name`.

@@ -38,15 +38,6 @@ impl TableRow<'_> {
     pub fn text(&mut self, draw: fn(&mut Ui, &str) -> Response, text: &str) {
         self.cell(|ui| text::optional(ui, draw, text));
     }
-
-    /// Draws the next cell with the [`heading`] of a column and its title, or empty.
-    pub fn heading<C: Copy + PartialEq>(
-        &mut self,
-        order: &mut RowOrder<C>,
-        column: Option<(C, &str)>,
-    ) {
-        self.cell(|ui| column.map(|(column, title)| heading(ui, order, column, title)));
-    }
 }
 
 /// Draws a row of a table: one cell for each of `widths`, aligned at the top, with some space after

@@ -27,9 +27,13 @@ pub fn heading(ui: &mut Ui, text: &str) -> Response {
 fn heading_of(ui: &mut Ui, text: RichText) -> Response {
     let ink = theme::colors(ui).ink;
     let name = text.text().to_owned();
-    let response = ui.add(Label::new(text.color(ink)).wrap().halign(egui::Align::LEFT));
+    let response = ui.add(wrapped(text, ink));
     response.widget_info(|| WidgetInfo::labeled(Role::Heading, true, &name));
     response
+}
+
+fn wrapped(text: RichText, ink: egui::Color32) -> Label {
+    Label::new(text.color(ink)).wrap().halign(egui::Align::LEFT)
 }
 
 /// An icon that stands for `name`, which is also its tooltip.
@@ -70,11 +74,7 @@ pub fn strong(ui: &mut Ui, text: &str) -> Response {
 
 /// Text that stands out, in the colour `ink`.
 pub fn strong_in(ui: &mut Ui, text: &str, ink: egui::Color32) -> Response {
-    ui.add(
-        Label::new(RichText::new(text).text_style(theme::strong()).color(ink))
-            .wrap()
-            .halign(egui::Align::LEFT),
-    )
+    ui.add(wrapped(RichText::new(text).text_style(theme::strong()), ink))
 }
 
 /// Text that stands out, and acts as a button called `name`. Unlike a link, it wraps.
@@ -89,8 +89,7 @@ pub fn strong_button(ui: &mut Ui, text: &str, name: &str) -> Response {
 
 /// Normal text.
 pub fn body(ui: &mut Ui, text: &str) -> Response {
-    let ink = theme::colors(ui).ink;
-    ui.add(Label::new(RichText::new(text).color(ink)).wrap().halign(egui::Align::LEFT))
+    ui.add(wrapped(RichText::new(text), theme::colors(ui).ink))
 }
 
 /// Normal text on one line. If it is cut, the tooltip has the whole text.
@@ -107,8 +106,7 @@ pub fn strong_line(ui: &mut Ui, text: &str) -> Response {
 
 /// An explanation in muted colour.
 pub fn muted(ui: &mut Ui, text: &str) -> Response {
-    let ink = theme::colors(ui).muted;
-    ui.add(Label::new(RichText::new(text).color(ink)).wrap().halign(egui::Align::LEFT))
+    ui.add(wrapped(RichText::new(text), theme::colors(ui).muted))
 }
 
 /// Returns an example for an empty field: pale and slanted, so that it doesn’t look typed.
@@ -118,8 +116,7 @@ pub fn hint(ui: &Ui, text: &str) -> RichText {
 
 /// A small explanation in muted colour.
 pub fn small(ui: &mut Ui, text: &str) -> Response {
-    let ink = theme::colors(ui).muted;
-    ui.add(Label::new(RichText::new(text).small().color(ink)).wrap().halign(egui::Align::LEFT))
+    ui.add(wrapped(RichText::new(text).small(), theme::colors(ui).muted))
 }
 
 /// A small explanation on one line. If it is cut, the tooltip has the whole text.
@@ -137,20 +134,13 @@ pub fn caption(ui: &mut Ui, text: &str) -> Response {
 
 /// Text that can be selected and copied: codes, tickets, fingerprints.
 pub fn code(ui: &mut Ui, text: &str) -> Response {
-    let ink = theme::colors(ui).ink;
-    ui.add(
-        Label::new(RichText::new(text).monospace().color(ink))
-            .selectable(true)
-            .wrap()
-            .halign(egui::Align::LEFT),
-    )
+    ui.add(wrapped(RichText::new(text).monospace(), theme::colors(ui).ink).selectable(true))
 }
 
 /// A code to write down or read to each other, in big letters; it can be selected and copied.
 pub fn big_code(ui: &mut Ui, text: &str) -> Response {
-    let ink = theme::colors(ui).ink;
-    let styled = RichText::new(text).monospace().size(22.0).color(ink);
-    ui.add(Label::new(styled).selectable(true).wrap().halign(egui::Align::LEFT))
+    let styled = RichText::new(text).monospace().size(22.0);
+    ui.add(wrapped(styled, theme::colors(ui).ink).selectable(true))
 }
 
 /// An icon in muted colour, beside a text that says the same.

@@ -142,7 +142,7 @@ impl AnswerCard {
         });
         let denied = context.framework.scale_of(node).is_some_and(|it| it.na == Permission::Deny);
         let mut recurring = context.framework.pack().cadence.iter().flat_map(|it| &it.nodes);
-        let covers = |id| context.framework.node(id).is_some_and(|it| contains(it, question));
+        let covers = |id| context.framework.node(id).is_some_and(|it| it.contains(question));
         Some(Self {
             routine_test: RoutineTest::find(context.workspace, context.review, question),
             is_recurring: recurring.any(covers),
@@ -250,7 +250,7 @@ fn question_kind(
 fn join_parent_titles(context: &AnswerContext<'_>, question: &NodeId) -> String {
     let mut titles: Vec<&str> = Vec::new();
     let mut nodes = context.framework.dimensions();
-    while let Some(node) = nodes.iter().find(|it| contains(it, question)) {
+    while let Some(node) = nodes.iter().find(|it| it.contains(question)) {
         if node.id == *question {
             let title = context.framework.short_title(node);
             if title != context.framework.localized(&node.text) && title != node.reference {
@@ -262,18 +262,6 @@ fn join_parent_titles(context: &AnswerContext<'_>, question: &NodeId) -> String 
         nodes = &node.children;
     }
     titles.join(" · ")
-}
-
-/// Returns whether `question` is `node` or below it.
-fn contains(node: &Node, question: &NodeId) -> bool {
-    let mut to_visit = vec![node];
-    while let Some(node) = to_visit.pop() {
-        if node.id == *question {
-            return true;
-        }
-        to_visit.extend(node.children.iter());
-    }
-    false
 }
 
 fn describe_expected_evidence(node: &Node) -> String {

@@ -92,7 +92,7 @@ pub fn choose_reply(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
 pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     if cx.workspace().is_none() && cx.node_state.loading_count == 0 {
         let headline = tr!("ask-open-workspace").to_owned();
-        cx.push_effect(Effect::ShowMessage(ToastKind::Warning, headline, String::new()));
+        cx.show(ToastKind::Warning, headline, "");
     }
     receive_replies(ctx, cx, vec![path]);
 }
@@ -192,7 +192,7 @@ fn show_replies(
     if received.responses.is_empty() && !problems.is_empty() && !has_other_problem {
         let headline = tr!("status-reply-enter").to_owned();
         let remedy = tr!("status-reply-enter-how").to_owned();
-        cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy));
+        cx.show(ToastKind::Done, headline, remedy);
         cx.push_effect(Effect::Go(Screen::Plan));
         return Ok(());
     }

@@ -184,7 +184,7 @@ impl AskDialog {
                     ctx.copy_text(mail.text.body);
                     let headline = tr!("ask-paste").to_owned();
                     let remedy = tr!("ask-paste-about").to_owned();
-                    cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy));
+                    cx.show(ToastKind::Done, headline, remedy);
                 }
                 ctx.open_url(OpenUrl::same_tab(link.url));
                 self.tick(cx, index);

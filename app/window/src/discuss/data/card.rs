@@ -211,7 +211,6 @@ fn recorded_agreements(
         };
         let changed_since: Vec<String> =
             review.changed_since_agreement(&node.id, agreed).into_iter().map(name).collect();
-        let changed_since: Vec<&str> = changed_since.iter().map(String::as_str).collect();
         RecordedAgreement {
             agreement: describe_agreement(framework, node, agreed.value.as_ref(), kind),
             reason: agreed.reason.clone(),

@@ -1,7 +1,7 @@
 //! One reply: its text beside its answers, the question about its sender, and the parts that
 //! weren't read.
 
-use egui::{CornerRadius, Frame, Shape, Stroke, Ui};
+use egui::{CornerRadius, Shape, Stroke, Ui};
 use muster_core::{
     import::merge::OlderValues,
     text::{
@@ -70,20 +70,17 @@ impl<'a> ShownReply<'a> {
         self.draw_doubt(ui, workspace, &mut edited);
         let colors = theme::colors(ui);
         let line = Stroke::new(1.0, colors.line);
-        Frame::new().fill(colors.card).stroke(line).corner_radius(theme::CORNER_CARD).show(
-            ui,
-            |ui| {
-                ui.spacing_mut().item_spacing.y = 0.0;
-                let background = ui.painter().add(Shape::Noop);
-                self.draw_head(ui, state, workspace, &mut edited);
-                layout::keyed(ui, "offer", |ui| self.draw_offer(ui, &mut edited));
-                self.draw_body(ui, state, workspace, &mut edited);
-                let (left, _) = ui.min_rect().split_left_right_at_fraction(split_row::WORDS_SHARE);
-                let corners = CornerRadius { ne: 0, se: 0, ..theme::CORNER_CARD.into() };
-                ui.painter().set(background, Shape::rect_filled(left, corners, colors.page));
-                ui.painter().vline(left.right(), left.y_range(), line);
-            },
-        );
+        layout::card_frame(colors).inner_margin(0).show(ui, |ui| {
+            ui.spacing_mut().item_spacing.y = 0.0;
+            let background = ui.painter().add(Shape::Noop);
+            self.draw_head(ui, state, workspace, &mut edited);
+            layout::keyed(ui, "offer", |ui| self.draw_offer(ui, &mut edited));
+            self.draw_body(ui, state, workspace, &mut edited);
+            let (left, _) = ui.min_rect().split_left_right_at_fraction(split_row::WORDS_SHARE);
+            let corners = CornerRadius { ne: 0, se: 0, ..theme::CORNER_CARD.into() };
+            ui.painter().set(background, Shape::rect_filled(left, corners, colors.page));
+            ui.painter().vline(left.right(), left.y_range(), line);
+        });
         if edited != *self.response() {
             state.replace(self.response(), Some(edited));
         }

@@ -160,13 +160,9 @@ pub fn target_levels(framework: &Framework, node: &Node) -> Vec<(TargetLevel, St
     framework.available_targets(node).iter().map(|it| (it.as_target(), name(it))).collect()
 }
 
-fn has_target_within(review: &Review, node: &Node) -> bool {
-    review.settings.targets.get(&node.id).is_some_and(|it| it.now.value.is_some())
-        || node.children.iter().any(|it| has_target_within(review, it))
-}
-
 fn dimension_target(review: &Review, framework: &Framework, node: &Node) -> TargetRow {
-    let has_targets_below = node.children.iter().any(|it| has_target_within(review, it));
+    let mut targets = node.subtree().skip(1).filter_map(|it| review.settings.targets.get(&it.id));
+    let has_targets_below = targets.any(|it| it.now.value.is_some());
     let placeholder =
         if has_targets_below { tr!("targets-by-question") } else { tr!("targets-none") };
     TargetRow {

@@ -64,15 +64,12 @@ pub fn describe_changes(summary: &BundleSummary) -> String {
 /// Returns the details of a bundle: new names, and the number of changes that can't be read yet.
 pub fn describe_details(summary: &BundleSummary) -> Vec<String> {
     let mut out = Vec::new();
-    let join = |names: &[String]| {
-        let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        labels::join_names(&names)
-    };
+
     if !summary.changes.people.is_empty() {
-        out.push(tr!("bundles-new-people", names = join(&summary.changes.people)));
+        out.push(tr!("bundles-new-people", names = labels::join_names(&summary.changes.people)));
     }
     if !summary.changes.reviews.is_empty() {
-        out.push(tr!("bundles-new-reviews", names = join(&summary.changes.reviews)));
+        out.push(tr!("bundles-new-reviews", names = labels::join_names(&summary.changes.reviews)));
     }
     if summary.unread > 0 {
         out.push(tr!("bundles-unread", n = summary.unread));

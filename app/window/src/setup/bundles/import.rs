@@ -193,11 +193,7 @@ fn finish_import(cx: &mut PageContext<'_, PageState>, imported: ImportedBundle) 
     } else {
         let shows_count = navigation::content::shows_count_of_changes(&synced.workspace);
         let changes = if shows_count { changes } else { String::new() };
-        cx.push_effect(Effect::ShowMessage(
-            ToastKind::Done,
-            tr!("bundles-taken").to_owned(),
-            changes,
-        ));
+        cx.show(ToastKind::Done, tr!("bundles-taken"), changes);
     }
     BundleStage::Closed
 }

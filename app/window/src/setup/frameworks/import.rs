@@ -22,7 +22,6 @@ use super::{
     reading::{self, ImportedItem, OpenedFile, ReadingOptions, ReadingResult},
 };
 use crate::{
-    command::Effect,
     files,
     page::PageContext,
     route::Route,
@@ -110,7 +109,7 @@ fn update_state(cx: &mut PageContext<'_, PageState>) {
             cx.shared.packs.read_again();
             let (title, remedy) = item.describe();
             let headline = tr!("frameworks-kept", title = title);
-            cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy.to_owned()));
+            cx.show(ToastKind::Done, headline, remedy);
         }
     }
 }

@@ -5,7 +5,7 @@ use muster_core::text::{advice::Advice, i18n::tr};
 use muster_sync::node::state::NodeState;
 use muster_system::diagnostics;
 
-use crate::{command::Effect, files, page::PageContext, setup::PageState, widgets::Button};
+use crate::{files, page::PageContext, setup::PageState, widgets::Button};
 
 // Not translated: the report is in English.
 const FILE_NAME: &str = "muster-support.txt";
@@ -28,12 +28,7 @@ pub(super) fn draw_link(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
 pub(crate) fn finish_tasks(cx: &mut PageContext<'_, PageState>) {
     match cx.page_state.settings.support_report.take() {
         Some(Ok((path, ()))) => {
-            let headline = tr!("settings-support-saved").to_owned();
-            cx.push_effect(Effect::ShowSavedFile(
-                path,
-                headline,
-                tr!("settings-support-about").to_owned(),
-            ));
+            cx.show_saved_file(path, tr!("settings-support-saved"), tr!("settings-support-about"));
         }
         Some(Err(why)) => cx.show_failure(Advice::new(why, tr!("bundles-another-place"))),
         None => {}
