@@ -315,9 +315,7 @@ async fn prepare_session(
         // The user is following this advice already.
         news.retain(|it| !it.ends_with(tr!("explain-late-submit")));
     }
-    for notice in initial_repairs.iter().chain(&news).chain(&session.removal_warning()) {
-        out.note(notice)?;
-    }
+    out.notes(initial_repairs.iter().chain(&news).chain(&session.removal_warning()))?;
     Ok(initial_repairs)
 }
 
@@ -343,26 +341,23 @@ async fn run_in_session(
         network::automatic::send_changes(session, out).await?;
     }
     if let Some(state_before) = state_before {
-        for sentence in session.new_late_changes(&state_before) {
-            out.note(sentence)?;
-        }
+        out.notes(session.new_late_changes(&state_before))?;
     }
     if reminds
         && result.is_ok()
         && let Ok(synced) = session.synced_workspace()
     {
-        waiting::reminders(&synced.workspace).iter().try_for_each(|it| out.note(it))?;
+        out.notes(waiting::reminders(&synced.workspace))?;
     }
     if let Some(before) = deliveries_before {
-        for line in delivery::describe_changes(&before, &session.node_state(), session.background())
-        {
-            out.note(line)?;
-        }
+        out.notes(delivery::describe_changes(
+            &before,
+            &session.node_state(),
+            session.background(),
+        ))?;
     }
     // The command may have found and repaired further damage.
-    for notice in session.repair_notices().iter().filter(|it| !initial_repairs.contains(it)) {
-        out.note(notice)?;
-    }
+    out.notes(session.repair_notices().iter().filter(|it| !initial_repairs.contains(it)))?;
     if !lists_questions {
         network::mode::print_new_questions(session, out)?;
     }

@@ -143,6 +143,11 @@ impl CliOutput {
         Ok(writeln!(self.notes, "{}", mask_control(&text.to_string()))?)
     }
 
+    /// Prints each of `texts` as a [note](Self::note).
+    pub(crate) fn notes(&mut self, texts: impl IntoIterator<Item: Display>) -> Result<(), Failure> {
+        texts.into_iter().try_for_each(|it| self.note(it))
+    }
+
     /// Prints the result as JSON with its format version, unless the output is text.
     pub(crate) fn json(&mut self, value: impl Serialize) -> Result<(), Failure> {
         if !self.is_json() {

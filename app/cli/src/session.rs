@@ -207,7 +207,6 @@ impl ReviewContext {
             questions.iter().take(MAX_LISTED).map(|it| labels::short_name(it)).collect();
         let more = questions.len().saturating_sub(MAX_LISTED);
         names.extend((more > 0).then(|| format!("{more} more")));
-        let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let (whom, whose) = match &self.guest {
             Some(guest) => (guest.name.as_str(), "the"),
             None => ("you", "your"),

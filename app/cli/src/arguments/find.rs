@@ -37,7 +37,8 @@ use muster_core::{
 };
 
 use self::matching::{
-    MatchQuality, list_names, match_any_word, match_ending, match_name, match_printed, pick_match,
+    MatchQuality, list_names, match_any_word, match_ending, match_name, match_name_or_id,
+    match_printed, pick_match,
 };
 use crate::output::failure::Failure;
 
@@ -62,7 +63,7 @@ pub(crate) fn workspace_id(
         "organisation",
         wanted,
         names.into_iter().collect(),
-        |(id, name)| match_any_word(name, wanted).or_else(|| match_name(&id.to_string(), wanted)),
+        |(id, name)| match_name_or_id(name, id, wanted),
         |(id, name)| format!("{name} ({})", id.short()),
     );
     Some(found.ok()?.0)
@@ -181,9 +182,7 @@ pub(crate) fn review(workspace: &Workspace, wanted: Option<&str>) -> Result<Arc<
         };
     };
     let all: Vec<Arc<Review>> = workspace.reviews.values().cloned().collect();
-    let fits = |it: &Arc<Review>| {
-        match_any_word(&it.title, wanted).or_else(|| match_name(&it.id.to_string(), wanted))
-    };
+    let fits = |it: &Arc<Review>| match_name_or_id(&it.title, &it.id, wanted);
     pick_match("review", wanted, all, fits, |it| review_name(workspace, it))
 }
 
@@ -196,7 +195,7 @@ pub(crate) fn by_name_or_key<T>(
 ) -> Result<T, Failure> {
     let fits = |it: &T| {
         let (name, key) = name_and_key(it);
-        match_any_word(&name, wanted).or_else(|| match_name(&key, wanted))
+        match_name_or_id(&name, &key, wanted)
     };
     pick_match(kind, wanted, candidates, fits, |it| {
         let (name, key) = name_and_key(it);
@@ -229,7 +228,7 @@ pub(crate) fn framework_of<'a>(
     review: &Review,
 ) -> Result<&'a Arc<Framework>, Failure> {
     if let Some(advice) = muster_core::text::versions::describe_newer_review(workspace, review) {
-        return Err(Failure::failed(advice.headline, advice.remedy));
+        return Err(Failure::Failed(advice));
     }
     workspace.framework_of(review).ok_or_else(|| {
         Failure::failed(
@@ -293,9 +292,7 @@ pub(crate) fn member<'a>(workspace: &'a Workspace, wanted: &str) -> Result<&'a M
     {
         return Ok(me);
     }
-    let fits = |it: &&Member| {
-        match_any_word(&it.name, wanted).or_else(|| match_name(&it.id.to_string(), wanted))
-    };
+    let fits = |it: &&Member| match_name_or_id(&it.name, &it.id, wanted);
     let mut all: Vec<&Member> = workspace.members.values().collect();
     let best = all.iter().filter_map(fits).min();
     if all.iter().any(|it| it.removed.is_none() && best.is_some() && fits(it) == best) {
@@ -502,9 +499,7 @@ pub(crate) fn action<'a>(
         let remedy = "Add one with `muster action add TITLE`";
         return Err(Failure::failed("There are no actions yet", remedy));
     }
-    let fits = |it: &&Action| {
-        match_any_word(&it.title, wanted).or_else(|| match_name(&it.id.to_string(), wanted))
-    };
+    let fits = |it: &&Action| match_name_or_id(&it.title, &it.id, wanted);
     pick_match("action", wanted, all, fits, |it| format!("{} ({})", it.title, it.id.short()))
 }
 

@@ -100,9 +100,7 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = args.context(session)?;
-    if let Some(sentence) = silence_now(&context.synced).describe_outdated(&context.review) {
-        out.note(sentence)?;
-    }
+    out.notes(silence_now(&context.synced).describe_outdated(&context.review))?;
     let Some(wanted) = &args.question else {
         context.require_answering()?;
         note_promise(&context, out)?;
@@ -352,7 +350,7 @@ async fn erase_free_text(
         labels::short_name(question)
     ))?;
     let left = unfinished::left_in_folders(&session.synced_workspace()?.sync);
-    left.iter().try_for_each(|it| out.note(it))?;
+    out.notes(&left)?;
     out.json(json!({ "question": question.id }))?;
     if left.is_empty() { Ok(()) } else { Err(Failure::Unfinished) }
 }

@@ -245,9 +245,7 @@ impl Args {
         let named = self.find_named(context)?;
         ask::check_result_is_final(review).map_err(|it| Failure::failed(it.headline, it.remedy))?;
         if named.is_empty() {
-            if let Some(sentence) = ask::describe_owners_outside(workspace, review, now) {
-                out.note(sentence)?;
-            }
+            out.notes(ask::describe_owners_outside(workspace, review, now))?;
             return Ok(telling::people_to_tell(workspace, review, &book.contacts, now));
         }
         let mut members = telling::people_concerned(workspace, review, now);
@@ -345,5 +343,5 @@ fn print_mail(mail: &OutgoingMail, out: &mut CliOutput) -> Result<(), Failure> {
         "\n{field}: {}\nSubject: {}\n\n{}",
         mail.address, mail.text.subject, mail.text.body
     );
-    text.lines().try_for_each(|it| out.line(it))
+    out.lines(text.lines())
 }

@@ -103,10 +103,10 @@ pub(super) async fn run(
     }
     let card = InvitationCard::new(ticket);
     out.line(format!("{}\n{}", card.to_line(), card.promise).trim_end())?;
-    warnings.into_iter().chain(case.describe_other_name()).try_for_each(|it| out.note(it))?;
+    out.notes(warnings.into_iter().chain(case.describe_other_name()))?;
     let Some(advice) = explain_joining(synced) else { return out.outcome(&outcome) };
     if synced.workspace.reviews.is_empty() {
-        describe_other_edition(ticket).iter().try_for_each(|it| out.line(it))?;
+        out.lines(describe_other_edition(ticket))?;
         out.line(format!("{}. {}", advice.headline, advice.remedy))?;
     } else {
         out.describe(&outcome)?;

@@ -201,7 +201,7 @@ async fn decide(
     if let WaitingSubject::Request { device } = item.subject {
         waiting::settle_admission(session, workspace, device, out).await?;
     }
-    waiting::reminders(workspace).iter().try_for_each(|it| out.note(it))?;
+    out.notes(waiting::reminders(workspace))?;
     out.json(json!({ "settled": item, "accepted": !args.decline }))
 }
 

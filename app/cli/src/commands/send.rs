@@ -127,9 +127,7 @@ async fn send_submission(
     crate::shared::network::automatic::deliver_answers(session, context.review.id, out).await?;
     let synced = session.synced_workspace()?;
     let review = synced.workspace.reviews.get(&context.review.id).unwrap_or(&context.review);
-    if let Some(line) = delivery::describe(&synced, review, session.background()) {
-        out.line(line)?;
-    }
+    out.lines(delivery::describe(&synced, review, session.background()))?;
     Ok(delivery::to_json(&synced, review))
 }
 

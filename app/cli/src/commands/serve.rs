@@ -106,7 +106,7 @@ async fn take_turns(
             () = &mut end => Ok(TurnEnd::Stopped),
         };
         start = TurnStart::Unattended;
-        session.close().await.iter().try_for_each(|it| out.note(it))?;
+        out.notes(session.close().await)?;
         if ending? == TurnEnd::Stopped {
             return Ok(());
         }
@@ -120,10 +120,7 @@ async fn serve(session: &CliSession, out: &mut CliOutput) -> Result<TurnEnd, Fai
         .into_iter()
         .chain(session.received_news())
         .chain(session.removal_warning());
-    for notice in notices.chain(session.node_state().unfinished.iter().map(unfinished::step_notice))
-    {
-        out.note(notice)?;
-    }
+    out.notes(notices.chain(session.node_state().unfinished.iter().map(unfinished::step_notice)))?;
     let served = served_workspaces(session)?;
     print_questions(session, out)?;
     let report = async {

@@ -47,7 +47,7 @@ pub(crate) async fn run(
     let synced = session.synced_workspace()?;
     if args.my_code {
         let code = IssuerCode::of(synced.workspace.device);
-        code.instructions().iter().try_for_each(|it| out.line(it))?;
+        out.lines(code.instructions())?;
         return out.json(json!({ "issuer_code": code.to_string() }));
     }
     let workspace = synced.workspace.id;
@@ -116,7 +116,7 @@ pub(crate) fn check_file(
     let found =
         signed_file::check_report(&bytes, issuer).map_err(|err| Failure::Failed(err.advice()))?;
     let verdict = found.verdict();
-    verdict.iter().try_for_each(|it| out.line(it))?;
+    out.lines(&verdict)?;
     out.json(
         json!({ "ok": true, "author": found.issuer, "verdict": verdict, "record": found.record }),
     )

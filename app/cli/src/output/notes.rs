@@ -8,7 +8,7 @@ use muster_base::{
 };
 use muster_core::{
     people::{assignment, waiting},
-    text::labels,
+    text::{i18n::tr, labels, unfinished},
 };
 use muster_model::snapshot::{Phase, Review, Workspace, participation::AnswerCount};
 use muster_scoring::framework::Framework;
@@ -94,70 +94,48 @@ pub(crate) fn note_unassigned(
 /// Describes an event in one line.
 pub(crate) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> String {
     let find = |id: &WorkspaceId| node_state.workspaces.get(id).map(|it| &it.workspace);
-    let workspace_name =
-        |id: &WorkspaceId| find(id).map_or_else(|| id.short(), |it| it.name.clone());
     let owner = |id: &WorkspaceId, device: &DeviceId| {
-        let members = find(id).into_iter().flat_map(|it| it.members.values());
-        let owner =
-            members.into_iter().find(|member| member.devices.iter().any(|it| it.device == *device));
-        owner.map_or_else(|| device.short(), |it| it.name.clone())
+        find(id).map_or_else(|| device.short(), |it| device_owner(it, *device))
     };
-    match event {
+    let (workspace, text) = match event {
         NodeEvent::Received { workspace, from, envelopes } => {
             let what = labels::count(*envelopes, "change", "changes");
-            format!("{}: {what} from {}", workspace_name(workspace), owner(workspace, from))
+            (workspace, format!("{what} from {}", owner(workspace, from)))
         }
-        NodeEvent::Peer { workspace, device: id, online } => {
+        NodeEvent::Peer { workspace, device, online } => {
             let what = if *online { "is here" } else { "went offline" };
-            format!("{}: {} {what}", workspace_name(workspace), owner(workspace, id))
+            (workspace, format!("{} {what}", owner(workspace, device)))
         }
         NodeEvent::JoinRequested { workspace, name, admitted: true, .. } => {
-            format!("{}: {name} joined", workspace_name(workspace))
+            (workspace, format!("{name} joined"))
         }
         NodeEvent::JoinRequested { workspace, name, admitted: false, .. } => {
             let is_told = find(workspace).is_none_or(|it| waiting::is_told_of_requests(it));
             // `muster serve` logs every event, but only sends those who decide to the list.
             let remedy = if is_told { ". See `muster resolve`" } else { "" };
-            format!("{}: {name} asks to join{remedy}", workspace_name(workspace))
+            (workspace, format!("{name} asks to join{remedy}"))
         }
         NodeEvent::Relay { workspace, status } => {
             let text = muster_core::setup::network_mode::describe_relay_status(*status);
-            format!(
-                "{}: {}",
-                workspace_name(workspace),
-                labels::lower_first(&text.unwrap_or_default())
-            )
+            (workspace, labels::lower_first(&text.unwrap_or_default()))
         }
-        NodeEvent::StepFailed(step) => {
-            format!(
-                "{}: {}",
-                workspace_name(&step.workspace),
-                muster_core::text::unfinished::step_notice(step)
-            )
-        }
+        NodeEvent::StepFailed(step) => (&step.workspace, unfinished::step_notice(step)),
         NodeEvent::CopyOnline { workspace } => {
-            format!(
-                "{}: {}",
-                workspace_name(workspace),
-                muster_core::text::i18n::tr!("state-copy-online-means")
-            )
+            (workspace, tr!("state-copy-online-means").to_owned())
         }
         NodeEvent::UnsavedTextNotStored { workspace } => {
-            format!("{}: unsaved text could not be stored", workspace_name(workspace))
+            (workspace, "unsaved text could not be stored".to_owned())
         }
-        NodeEvent::Warning { workspace, sentence } => {
-            format!("{}: {sentence}", workspace_name(workspace))
-        }
-    }
+        NodeEvent::Warning { workspace, sentence } => (workspace, sentence.clone()),
+    };
+    let name = find(workspace).map_or_else(|| workspace.short(), |it| it.name.clone());
+    format!("{name}: {text}")
 }
 
 /// Returns the name of the device's owner.
 pub(crate) fn device_owner(workspace: &Workspace, device: DeviceId) -> String {
-    let member = workspace
-        .members
-        .values()
-        .find(|member| member.devices.iter().any(|it| it.device == device));
-    member.map_or_else(|| device.short(), |it| it.name.clone())
+    let owner = workspace.device_of_member(device);
+    owner.map_or_else(|| device.short(), |(member, _)| member.name.clone())
 }
 
 /// Notes the devices that an older Muster keeps from learning of the next step.

@@ -41,7 +41,7 @@ impl CliSession {
             let warnings = runtime.block_on(stop_node(&node));
             let mut out = CliOutput::standard(OutputFormat::Text);
             // The terminal may be gone.
-            drop(warnings.iter().try_for_each(|it| out.note(it)));
+            drop(out.notes(&warnings));
         })?)
     }
 }

@@ -50,7 +50,7 @@ pub(crate) async fn import_bundle(
     let before = session.node_state();
     let reply = session.carry_out(&ImportBundle { bytes: bytes.into(), passphrase, mode }).await;
     if matches!(&reply, Err(Failure::Command(CommandError::Bundle(BundleError::DeviceRemoved)))) {
-        session.removal_warning().iter().try_for_each(|it| out.note(it))?;
+        out.notes(session.removal_warning())?;
     }
     let ImportedBundle { workspace, summary } = reply?;
     let node_state = session.node_state();

@@ -40,7 +40,7 @@ pub(crate) async fn erase_in_backups(
 /// Names the folders that still have erased words, and fails if there are any.
 fn check_folders(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
     let left = unfinished::left_in_folders(&synced.sync);
-    left.iter().try_for_each(|it| out.note(it))?;
+    out.notes(&left)?;
     if left.is_empty() { Ok(()) } else { Err(Failure::Unfinished) }
 }
 

@@ -94,9 +94,7 @@ pub(crate) fn title(framework: &Framework) -> String {
 
 /// Prints the problems of a file, the first [`MAX_LISTED`] of them as text.
 pub(crate) fn print_problems(problems: &[String], out: &mut CliOutput) -> Result<(), Failure> {
-    for problem in problems.iter().take(MAX_LISTED) {
-        out.line(problem)?;
-    }
+    out.lines(problems.iter().take(MAX_LISTED))?;
     let more = problems.len().saturating_sub(MAX_LISTED);
     if more > 0 {
         out.line(format!("and {more} more"))?;

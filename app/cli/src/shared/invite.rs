@@ -159,16 +159,16 @@ async fn prepare_network(
 
 fn hand_out(ticket: &Ticket, file: Option<&Path>, out: &mut CliOutput) -> Result<(), Failure> {
     let name = &ticket.heading.invitee;
-    let mut remarks = invitation::describe_inviters_part(ticket)
+    let remarks = invitation::describe_inviters_part(ticket)
         .into_iter()
         .chain(invitation::describe_approval(ticket).map(str::to_owned));
     if let Some(path) = file {
         files::write_file(path, invitation::file_text(ticket).as_bytes(), true.into())?;
         out.line(format!("Send {} to {name}, and to nobody else.", path.display()))?;
-        remarks.try_for_each(|it| out.line(it))?;
+        out.lines(remarks)?;
     } else {
         out.line(ticket)?;
-        remarks.try_for_each(|it| out.note(it))?;
+        out.notes(remarks)?;
     }
     out.json(json!({ "name": name, "ticket": ticket.to_string(), "file": file.map(Path::to_string_lossy), "folder": ticket.folder }))
 }

@@ -28,5 +28,5 @@ pub(crate) fn print_remarks(context: &ReviewContext, out: &mut CliOutput) -> Res
     let advice = context.review.lanes.keys().filter_map(|it| late_advice(context, *it));
     let remarks = remarks::review_remarks(context.workspace(), &context.review);
     let corrections = remarks::describe_corrections(context.workspace(), &context.review);
-    corrections.into_iter().chain(remarks).chain(advice).try_for_each(|it| out.line(it))
+    out.lines(corrections.into_iter().chain(remarks).chain(advice))
 }

@@ -24,7 +24,7 @@ pub(crate) fn print(
         vec![["name", "role", "questions", "devices", "seen"].map(str::to_owned).to_vec()];
     rows.extend(members.iter().map(to_row));
     out.table(&rows)?;
-    warn_of_namesakes(&synced.workspace).iter().try_for_each(|it| out.note(it))?;
+    out.notes(warn_of_namesakes(&synced.workspace))?;
     Ok(members)
 }
 

@@ -65,5 +65,5 @@ pub(crate) async fn settle_admission(
         }
     }
     let missed = news::describe_missed_assignment(workspace, device);
-    missed.into_iter().chain(warn_of_namesakes(workspace)).try_for_each(|it| out.note(it))
+    out.notes(missed.into_iter().chain(warn_of_namesakes(workspace)))
 }

@@ -5,7 +5,7 @@ use muster_model::{
     snapshot::Workspace,
 };
 
-use super::matching::{match_any_word, match_name, pick_match};
+use super::matching::{match_any_word, match_name_or_id, pick_match};
 use crate::output::failure::Failure;
 
 /// Finds a member's device by its name, its id or the name of its owner.
@@ -17,8 +17,7 @@ pub(crate) fn device<'a>(
     let all: Vec<(&Member, &DeviceCard)> =
         workspace.members.values().flat_map(devices_of).collect();
     let fits = |(owner, card): &(&Member, &DeviceCard)| {
-        match_any_word(&card.name, wanted)
-            .or_else(|| match_name(&card.device.to_string(), wanted))
+        match_name_or_id(&card.name, &card.device, wanted)
             .or_else(|| match_any_word(&owner.name, wanted))
     };
     let name = |(owner, card): &(&Member, &DeviceCard)| {
@@ -34,10 +33,7 @@ pub(crate) fn request<'a>(
 ) -> Result<&'a JoinRequest, Failure> {
     let all: Vec<&JoinRequest> = workspace.requests.values().collect();
     let name = |it: &JoinRequest| workspace.requester_name(it).to_owned();
-    let fits = |it: &&JoinRequest| {
-        match_any_word(&name(it), wanted)
-            .or_else(|| match_name(&it.card.device.to_string(), wanted))
-    };
+    let fits = |it: &&JoinRequest| match_name_or_id(&name(it), &it.card.device, wanted);
     pick_match("request", wanted, all, fits, |it| {
         format!("{} ({})", name(it), it.card.device.short())
     })

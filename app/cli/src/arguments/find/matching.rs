@@ -62,6 +62,15 @@ pub(super) fn match_any_word(name: &str, wanted: &str) -> Option<MatchQuality> {
     })
 }
 
+/// Matches any word of `name`, or else `id`.
+pub(super) fn match_name_or_id(
+    name: &str,
+    id: &impl ToString,
+    wanted: &str,
+) -> Option<MatchQuality> {
+    match_any_word(name, wanted).or_else(|| match_name(&id.to_string(), wanted))
+}
+
 /// Compares `wanted` with the last parts of an id, which begin after a separator.
 pub(super) fn match_ending(id: &str, wanted: &str) -> Option<MatchQuality> {
     let id = id.to_lowercase();

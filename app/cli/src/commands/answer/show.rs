@@ -109,9 +109,7 @@ pub(super) fn print_saved(
         {
             out.note(format!("{lost} If it also applies here, give it again with --basis."))?;
         }
-        if let Some(note) = missing_record(question, answer) {
-            out.note(note)?;
-        }
+        out.notes(missing_record(question, answer))?;
         out.lines(before.left_out_note(&[&question.id]))?;
         out.lines(before.unassigned_note(&[&question.id]))?;
     }

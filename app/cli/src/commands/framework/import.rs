@@ -176,9 +176,7 @@ fn save_framework(
     let path = library::save_framework(&folder, framework);
     let path = path.map_err(|err| Failure::file("written", &folder, &err))?;
     out.line(format!("Kept on this device as {id} {}", framework.pack().version))?;
-    if let Some(note) = known.iter().find_map(|it| same_version_note(it, framework)) {
-        out.line(note)?;
-    }
+    out.lines(known.iter().find_map(|it| same_version_note(it, framework)))?;
     // The id alone would be ambiguous once another version is imported.
     let name = find::full_name(framework);
     out.note(format!("`muster review open --framework {name}` uses it."))?;

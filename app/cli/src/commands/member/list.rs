@@ -28,9 +28,7 @@ pub(super) fn run(session: &CliSession, out: &mut CliOutput) -> Result<(), Failu
     let workspace = &synced.workspace;
     let members = member_table::print(session, |_| true, out)?;
     let unconfirmed = folder::unconfirmed_key(workspace, &synced.sync);
-    for note in explain::describe_exceeded_invitations(workspace).into_iter().chain(unconfirmed) {
-        out.line(note)?;
-    }
+    out.lines(explain::describe_exceeded_invitations(workspace).into_iter().chain(unconfirmed))?;
     let open = workspace.invites.values().filter(|it| {
         it.is_open()
             && it.expires > clock::now()

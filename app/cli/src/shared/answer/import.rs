@@ -146,10 +146,8 @@ async fn import_sheet(
     let summary = comparison.summarize(mode, &context.saved_notice());
     let questions: Vec<&NodeId> = comparison.changes.iter().map(|it| &it.question).collect();
     out.line(format!("“{}”: {summary}", context.review.title))?;
-    context.left_out_note(&questions).iter().try_for_each(|it| out.line(it))?;
-    if let Some(note) = context.unassigned_note(&questions) {
-        out.line(note)?;
-    }
+    out.lines(context.left_out_note(&questions))?;
+    out.lines(context.unassigned_note(&questions))?;
     if !comparison.outdated.is_empty() && options.consent == UserConsent::Missing {
         out.note(replies::OLDER_ANSWERS)?;
     }
@@ -280,9 +278,7 @@ pub(crate) fn refuse_sheet(
             if problem.hint.is_empty() { tr!("advice-nothing-changed") } else { &problem.hint };
         return Ok(Failure::failed(headline, labels::capitalize(remedy)));
     }
-    for problem in problems {
-        out.note(problem)?;
-    }
+    out.notes(problems)?;
     let n = labels::count(problems.len(), "problem", "problems");
     let headline = format!("The sheet has {n}; nothing was changed");
     Ok(Failure::failed(headline, "Correct the lines named above, then import again"))

@@ -107,9 +107,7 @@ async fn record(
     for it in &preview.responses {
         reply_rows::print(workspace, it, out)?;
     }
-    for problem in &problems {
-        out.line(problem)?;
-    }
+    out.lines(&problems)?;
     let changed = preview.count_changes();
     if mode == SheetImportMode::Apply {
         session

@@ -22,7 +22,7 @@ use crate::{
 pub(crate) fn print_questions(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let Ok(synced) = session.synced_workspace() else { return Ok(()) };
     synced.sync_questions().iter().try_for_each(|it| out.note(describe_question(it)))?;
-    describe_left_behind(&synced).iter().try_for_each(|it| out.note(it))
+    out.notes(describe_left_behind(&synced))
 }
 
 /// Asks for the user's consent to the team's new relay, if that is missing.
