@@ -65,9 +65,19 @@ fn new_workspace() -> Replica {
     let identity = Identity::from_seed([1; 32]);
     let founding =
         WorkspaceFounding::prepare(&identity, "Harbour", "Ana", "ana's laptop", NOW).unwrap();
+    open_founded(&founding, identity)
+}
+
+/// Opens a replica whose log has the envelopes of `founding`.
+fn open_founded(founding: &WorkspaceFounding, identity: Identity) -> Replica {
     let mut store = SqliteStore::in_memory().unwrap();
     store.append_envelopes(&founding.envelopes).unwrap();
     Replica::open(founding.workspace, identity, Box::new(store)).unwrap()
+}
+
+/// Opens a replica whose log is empty.
+fn open_empty(workspace: WorkspaceId, identity: Identity) -> Replica {
+    Replica::open(workspace, identity, Box::new(SqliteStore::in_memory().unwrap())).unwrap()
 }
 
 fn invite(host: &mut Replica, name: &str, join_as: JoinAs, seed: u8) -> Ticket {
@@ -80,6 +90,21 @@ fn invite(host: &mut Replica, name: &str, join_as: JoinAs, seed: u8) -> Ticket {
         dimensions: Vec::new(),
         expires: NOW.plus_millis(1_000_000),
         name: name.to_owned(),
+    };
+    host.commit_edit(edit, NOW).unwrap();
+    ticket
+}
+
+/// Invites a further device of `member`, with a ticket that is valid for `valid_ms`.
+fn invite_device(host: &mut Replica, member: MemberId, role: Role, valid_ms: u64) -> Ticket {
+    let ticket = Ticket::new(host.workspace(), [7; 16]);
+    let edit = Edit::Invite {
+        invite: ticket.invite_id(),
+        role,
+        member: Some(member),
+        dimensions: Vec::new(),
+        expires: NOW.plus_millis(valid_ms),
+        name: "Ben".to_owned(),
     };
     host.commit_edit(edit, NOW).unwrap();
     ticket
@@ -100,8 +125,7 @@ fn join(host: &mut Replica, name: &str, seed: u8, join_as: JoinAs) -> Replica {
     let identity = Identity::from_seed([seed; 32]);
     let answer = host.answer_join_request(&join_request(&ticket, &identity, name), NOW).unwrap();
     assert!(matches!(answer, JoinAnswer::Admitted { .. }), "{answer:?}");
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut joined = Replica::open(ticket.workspace, identity, store).unwrap();
+    let mut joined = open_empty(ticket.workspace, identity);
     sync(host, &mut joined);
     joined
 }

@@ -6,6 +6,21 @@ fn ms(ms: u64) -> Duration {
     Duration::from_millis(ms)
 }
 
+/// Returns the state of an admitted device that is connected, and has nothing left to exchange.
+fn idle_at(now: u64) -> SyncProgress {
+    SyncProgress {
+        now: ms(now),
+        idle: true,
+        is_connected: true,
+        expects_connection: false,
+        has_pending_dials: false,
+        is_admitted: true,
+        workspace: WorkspaceId::from_bytes([7; 32]),
+        round_trip: ms(0),
+        peer_lacks_file: false,
+    }
+}
+
 /// Starts a sync at 0 ms with a search time of 1,500 ms, and returns the time of the first check
 /// that sends its reply.
 ///
@@ -23,19 +38,13 @@ fn reply_time_with(search: PeerSearch, reached: &[u8], checks: &[(u64, bool)]) -
         replies.note_device(ms(10), DeviceId::from_bytes([*n; 32]));
         replies.note_round_end(ms(20));
     }
-    let workspace = WorkspaceId::from_bytes([7; 32]);
     let ended = checks.iter().find(|(now, has_pending_dials)| {
         let has_pending_dials = *has_pending_dials;
         replies.send_due(SyncProgress {
-            now: ms(*now),
-            idle: true,
             is_connected: !reached.is_empty(),
             expects_connection: has_pending_dials,
             has_pending_dials,
-            is_admitted: true,
-            workspace,
-            round_trip: ms(0),
-            peer_lacks_file: false,
+            ..idle_at(*now)
         });
         receiver.try_recv().is_ok()
     });
@@ -73,25 +82,8 @@ fn a_slow_connection_must_be_quiet_for_longer() {
         None,
         "the quiet time is over, and something else is missing"
     );
-    let workspace = WorkspaceId::from_bytes([7; 32]);
     let mut is_answered = |now| {
-        let now = ms(now);
-        let round_trip = ms(300);
-        let idle = true;
-        let expects_connection = false;
-        let has_pending_dials = false;
-        let is_admitted = true;
-        replies.send_due(SyncProgress {
-            now,
-            idle,
-            is_connected: true,
-            peer_lacks_file: false,
-            expects_connection,
-            has_pending_dials,
-            is_admitted,
-            workspace,
-            round_trip,
-        });
+        replies.send_due(SyncProgress { round_trip: ms(300), ..idle_at(now) });
         receiver.try_recv().is_ok()
     };
     assert_eq!([949, 950].map(&mut is_answered), [false, true]);
@@ -100,7 +92,6 @@ fn a_slow_connection_must_be_quiet_for_longer() {
 #[test]
 fn an_interrupted_transfer_is_not_taken_for_complete() {
     let ben = DeviceId::from_bytes([1; 32]);
-    let workspace = WorkspaceId::from_bytes([7; 32]);
     let sync_result = |reconnects_at: Option<u64>| {
         let mut replies = PendingReplies::default();
         let (reply_sender, mut receiver) = oneshot::channel();
@@ -113,25 +104,9 @@ fn an_interrupted_transfer_is_not_taken_for_complete() {
                 replies.note_device(ms(now), ben);
                 replies.note_round_end(ms(now));
             }
-            let now = ms(now);
-            let round_trip = ms(0);
-            let idle = true;
-            let expects_connection = false;
-            let has_pending_dials = false;
-            let is_admitted = true;
-            replies.send_due(SyncProgress {
-                now,
-                idle,
-                is_connected: true,
-                peer_lacks_file: false,
-                expects_connection,
-                has_pending_dials,
-                is_admitted,
-                workspace,
-                round_trip,
-            });
+            replies.send_due(idle_at(now));
             match receiver.try_recv() {
-                Ok(Ok(it)) => Some((now, it.idle, it.interrupted)),
+                Ok(Ok(it)) => Some((ms(now), it.idle, it.interrupted)),
                 Ok(_) | Err(_) => None,
             }
         })
@@ -146,20 +121,8 @@ fn an_incomplete_sync_does_not_count_as_done() {
     let (reply_sender, mut receiver) = oneshot::channel();
     replies.wait_for_idle(reply_sender, ms(0), ms(60_000), PeerSearch::AtLeast(ms(1_500)));
     replies.note_device(ms(10), DeviceId::from_bytes([1; 32]));
-    let workspace = WorkspaceId::from_bytes([7; 32]);
     let mut check = |replies: &mut PendingReplies, now| {
-        let now = ms(now);
-        replies.send_due(SyncProgress {
-            now,
-            idle: true,
-            is_connected: true,
-            expects_connection: false,
-            has_pending_dials: false,
-            is_admitted: true,
-            workspace,
-            round_trip: ms(0),
-            peer_lacks_file: false,
-        });
+        replies.send_due(idle_at(now));
         match receiver.try_recv() {
             Ok(Ok(it)) => Some(it.idle),
             Ok(_) | Err(_) => None,
@@ -179,17 +142,7 @@ fn transfers_just_before_a_wait_are_counted() {
         let (reply_sender, mut receiver) = oneshot::channel();
         replies.wait_for_idle(reply_sender, ms(waiting_from), ms(0), PeerSearch::AtLeast(ms(0)));
         let workspace = WorkspaceId::from_bytes([1; 32]);
-        replies.send_due(SyncProgress {
-            now: ms(waiting_from),
-            idle: true,
-            is_connected: true,
-            expects_connection: false,
-            has_pending_dials: false,
-            is_admitted: true,
-            workspace,
-            round_trip: ms(0),
-            peer_lacks_file: false,
-        });
+        replies.send_due(SyncProgress { workspace, ..idle_at(waiting_from) });
         match receiver.try_recv() {
             Ok(Ok(it)) => (it.received, it.sent),
             other => panic!("{other:?}"),
@@ -207,17 +160,7 @@ fn joining_a_large_workspace_may_take_long_while_envelopes_arrive() {
         replies.wait_for_admission(reply_sender, ms(0), ms(60_000));
         (0..=last_transfer).step_by(50_000).for_each(|now| replies.note_transfer(ms(now), 1, 0));
         let ended = (1..100).map(|it| it * 10_000).find_map(|now| {
-            replies.send_due(SyncProgress {
-                now: ms(now),
-                idle: false,
-                is_connected: true,
-                expects_connection: false,
-                has_pending_dials: false,
-                is_admitted: true,
-                workspace: WorkspaceId::from_bytes([7; 32]),
-                round_trip: ms(0),
-                peer_lacks_file: false,
-            });
+            replies.send_due(SyncProgress { idle: false, ..idle_at(now) });
             receiver.try_recv().ok().map(|reply| (now, reply.is_err()))
         });
         ended.filter(|(_, refused)| *refused).map(|(now, _)| now)
@@ -233,17 +176,7 @@ fn joining_goes_on_when_one_connection_replaces_another() {
     replies.wait_for_admission(reply_sender, ms(0), ms(60_000));
     replies.note_unfinished_exchange();
     let mut is_joined = |is_connected, idle| {
-        replies.send_due(SyncProgress {
-            now: ms(100),
-            idle,
-            is_connected,
-            expects_connection: false,
-            has_pending_dials: false,
-            is_admitted: true,
-            workspace: WorkspaceId::from_bytes([7; 32]),
-            round_trip: ms(0),
-            peer_lacks_file: false,
-        });
+        replies.send_due(SyncProgress { idle, is_connected, ..idle_at(100) });
         receiver.try_recv().is_ok()
     };
     assert!(!is_joined(false, true), "only the admission has arrived");
@@ -261,17 +194,7 @@ fn a_peer_gets_time_to_request_the_files_of_new_answers() {
         replies.note_transfer(ms(15), 0, sent);
         replies.note_round_end(ms(20));
         let ended = [500, 5_000].into_iter().find(|now| {
-            replies.send_due(SyncProgress {
-                now: ms(*now),
-                idle: true,
-                is_connected: true,
-                expects_connection: false,
-                has_pending_dials: false,
-                is_admitted: true,
-                workspace: WorkspaceId::from_bytes([7; 32]),
-                round_trip: ms(0),
-                peer_lacks_file,
-            });
+            replies.send_due(SyncProgress { peer_lacks_file, ..idle_at(*now) });
             receiver.try_recv().is_ok()
         });
         assert_eq!(ended, Some(end));

@@ -104,9 +104,7 @@ fn a_bundle_is_for_members_of_its_workspace_only() {
     let identity = Identity::from_seed([7; 32]);
     let founding =
         WorkspaceFounding::prepare(&identity, "Quay", "Zoe", "zoe's laptop", NOW).unwrap();
-    let mut store = SqliteStore::in_memory().unwrap();
-    store.append_envelopes(&founding.envelopes).unwrap();
-    let mut zoe = Replica::open(founding.workspace, identity, Box::new(store)).unwrap();
+    let mut zoe = open_founded(&founding, identity);
     assert_eq!(zoe.open_bundle(&file, None), Err(BundleError::OtherWorkspace));
 
     // Records smuggled into a bundle of another workspace do not verify there.

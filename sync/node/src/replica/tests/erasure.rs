@@ -109,8 +109,7 @@ fn erased_content_depends_on_neither_restarts_nor_record_order() {
             n => records.rotate_left(n * 7),
         }
         let identity = Identity::from_seed([1; 32]);
-        let store = Box::new(SqliteStore::in_memory().unwrap());
-        let mut again = Replica::open(ana.workspace(), identity, store).unwrap();
+        let mut again = open_empty(ana.workspace(), identity);
         for record in records {
             again.accept_records(&[record]).unwrap().remove(0).unwrap();
         }
@@ -152,8 +151,7 @@ fn missing_content_of_an_answer_is_requested_until_it_arrives() {
     };
     let stripped: Vec<Vec<u8>> = all_records(&mut ana).iter().map(strip).collect();
     let identity = Identity::from_seed([1; 32]);
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut victim = Replica::open(shown.id, identity, store).unwrap();
+    let mut victim = open_empty(shown.id, identity);
     victim.accept_records(&stripped).unwrap();
     assert!(count_missing_contents(&mut victim) >= 3);
     let warnings = victim.snapshot().warnings;
@@ -188,10 +186,7 @@ fn an_answer_without_content_is_synced_so_that_later_ones_can_be_read() {
             .to_vec()
     };
     let stripped: Vec<Vec<u8>> = all_records(&mut ben).iter().map(strip).collect();
-    let open = |seed: u8| {
-        let store = Box::new(SqliteStore::in_memory().unwrap());
-        Replica::open(id, Identity::from_seed([seed; 32]), store).unwrap()
-    };
+    let open = |seed: u8| open_empty(id, Identity::from_seed([seed; 32]));
     let mut survivor = open(1);
     let mut newcomer = open(2);
     survivor.accept_records(&stripped).unwrap();

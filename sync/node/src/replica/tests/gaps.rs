@@ -21,8 +21,7 @@ fn submitted_behind_gap() -> (Replica, Replica, Replica, ReviewId) {
     sync(&mut ana, &mut ben);
     answer_all(&mut ben, id, 1);
     sync(&mut ana, &mut ben);
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut backup = Replica::open(ben.workspace(), ben.identity().clone(), store).unwrap();
+    let mut backup = open_empty(ben.workspace(), ben.identity().clone());
     send_records(&mut ben, &mut backup);
     answer_all(&mut ben, id, 3);
     ben.commit_edit(Edit::Submit(id), NOW).unwrap();

@@ -178,23 +178,13 @@ fn a_guest_who_joins_takes_over_their_answers() {
     let levels = levels();
     record_answer(&mut ana, jana, review, &levels[1]).unwrap();
 
-    let ticket = Ticket::new(ana.workspace(), [7; 16]);
-    let invite = Edit::Invite {
-        invite: ticket.invite_id(),
-        role: Role::Observer,
-        member: Some(jana),
-        dimensions: Vec::new(),
-        expires: NOW.plus_millis(1_000_000),
-        name: "Ben".to_owned(),
-    };
-    ana.commit_edit(invite, NOW).unwrap();
+    let ticket = invite_device(&mut ana, jana, Role::Observer, 1_000_000);
     let identity = Identity::from_seed([7; 32]);
     // A further device needs no name.
     let asked = ana.answer_join_request(&join_request(&ticket, &identity, ""), NOW).unwrap();
     assert!(matches!(asked, JoinAnswer::Waiting { .. }), "{asked:?}");
     ana.commit_edit(Edit::Accept(identity.device_id()), NOW).unwrap();
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut own = Replica::open(ticket.workspace, identity.clone(), store).unwrap();
+    let mut own = open_empty(ticket.workspace, identity.clone());
     sync(&mut ana, &mut own);
 
     assert_eq!(own.snapshot().me, Some(jana));

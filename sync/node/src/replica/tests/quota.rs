@@ -65,8 +65,7 @@ fn admitted_late() -> (Replica, Replica) {
     }
     sync(&mut ana, &mut ben);
     let identity = join(&mut ana, "Cleo", 3, JoinAs::NewMember).identity().clone();
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut cleo = Replica::open(ana.workspace(), identity, store).unwrap();
+    let mut cleo = open_empty(ana.workspace(), identity);
     cleo.state.quota = quota(u64::MAX, UNKNOWN_QUOTA);
     (ana, cleo)
 }

@@ -479,23 +479,13 @@ fn a_member_who_lost_every_device_recovers_their_identity() {
     let answer_count = answers(&mut ana, ben_id);
     ana.commit_edit(Edit::RevokeDevice(ben.identity().device_id()), NOW).unwrap();
 
-    let ticket = Ticket::new(ana.workspace(), [7; 16]);
-    let edit = Edit::Invite {
-        invite: ticket.invite_id(),
-        role: Role::Observer,
-        member: Some(ben_id),
-        dimensions: Vec::new(),
-        expires: NOW.plus_millis(1_000),
-        name: "Ben".to_owned(),
-    };
-    ana.commit_edit(edit, NOW).unwrap();
+    let ticket = invite_device(&mut ana, ben_id, Role::Observer, 1_000);
     let identity = Identity::from_seed([8; 32]);
     let answer =
         ana.answer_join_request(&join_request(&ticket, &identity, "whoever"), NOW).unwrap();
     assert!(matches!(answer, JoinAnswer::Waiting { .. }), "{answer:?}");
     ana.commit_edit(Edit::Accept(identity.device_id()), NOW).unwrap();
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut again = Replica::open(ana.workspace(), identity, store).unwrap();
+    let mut again = open_empty(ana.workspace(), identity);
     sync(&mut ana, &mut again);
     assert_eq!(again.snapshot().me, Some(ben_id));
     assert_eq!(again.snapshot().my_role(), Some(Role::Respondent));
@@ -520,9 +510,7 @@ fn an_owner_can_recover_through_any_member() {
     let identity = Identity::from_seed([1; 32]);
     let founding = WorkspaceFounding::prepare(&identity, "Harbour", "Ana", "laptop", NOW).unwrap();
     let code = RecoverySecret::parse(&founding.recovery).unwrap();
-    let mut store = SqliteStore::in_memory().unwrap();
-    store.append_envelopes(&founding.envelopes).unwrap();
-    let mut ana = Replica::open(founding.workspace, identity, Box::new(store)).unwrap();
+    let mut ana = open_founded(&founding, identity);
     let ana_id = member_id(&mut ana);
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     drop(ana);
@@ -540,8 +528,7 @@ fn an_owner_can_recover_through_any_member() {
     let preview = JoinRequest { is_preview: true, ..ask(&code) };
     assert!(matches!(ben.answer_join_request(&preview, NOW), Err(WriteError::Refused(_))));
     assert!(matches!(ben.answer_join_request(&ask(&code), NOW), Ok(JoinAnswer::Admitted { .. })));
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut back = Replica::open(founding.workspace, identity.clone(), store).unwrap();
+    let mut back = open_empty(founding.workspace, identity.clone());
     sync(&mut ben, &mut back);
     assert_eq!(back.snapshot().me, Some(ana_id));
     assert_eq!(back.snapshot().my_role(), Some(Role::Owner));
@@ -561,9 +548,7 @@ fn a_replaced_recovery_code_opens_nothing_and_the_new_one_does() {
     let identity = Identity::from_seed([1; 32]);
     let founding = WorkspaceFounding::prepare(&identity, "Harbour", "Ana", "laptop", NOW).unwrap();
     let old = RecoverySecret::parse(&founding.recovery).unwrap();
-    let mut store = SqliteStore::in_memory().unwrap();
-    store.append_envelopes(&founding.envelopes).unwrap();
-    let mut ana = Replica::open(founding.workspace, identity, Box::new(store)).unwrap();
+    let mut ana = open_founded(&founding, identity);
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let ana_id = member_id(&mut ana);
     assert_eq!(refusal(ben.replace_recovery_code(NOW)), RejectReason::NotOwner.into());

@@ -120,16 +120,7 @@ fn answers_given_before_learning_of_the_submission_count_too() {
 
 /// Ana lets Ben in on another device.
 fn admit_new_device(ana: &mut Replica, ben: MemberId) -> Replica {
-    let ticket = Ticket::new(ana.workspace(), [7; 16]);
-    let edit = Edit::Invite {
-        invite: ticket.invite_id(),
-        role: Role::Respondent,
-        member: Some(ben),
-        dimensions: Vec::new(),
-        expires: NOW.plus_millis(1_000),
-        name: "Ben".to_owned(),
-    };
-    ana.commit_edit(edit, NOW).unwrap();
+    let ticket = invite_device(ana, ben, Role::Respondent, 1_000);
     let identity = Identity::from_seed([7; 32]);
     ana.answer_join_request(&join_request(&ticket, &identity, "Ben"), NOW).unwrap();
     ana.commit_edit(Edit::Accept(identity.device_id()), NOW).unwrap();
@@ -157,8 +148,7 @@ fn recover_without_lane_keys(host: &mut Replica, code: &str) -> Replica {
 }
 
 fn open_and_sync(host: &mut Replica, identity: Identity) -> Replica {
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut opened = Replica::open(host.workspace(), identity, store).unwrap();
+    let mut opened = open_empty(host.workspace(), identity);
     sync(host, &mut opened);
     opened
 }

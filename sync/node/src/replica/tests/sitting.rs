@@ -74,9 +74,7 @@ fn invite_as(host: &mut Replica, member: Option<MemberId>, seed: u8) -> Ticket {
 fn sit(ticket: &Ticket, name: &str, seed: u8) -> Replica {
     let identity = Identity::from_seed([seed; 32]);
     let sitting = Sitting::new(ticket, join_request(ticket, &identity, name), NOW);
-    let mut replica =
-        Replica::open(ticket.workspace, identity, Box::new(SqliteStore::in_memory().unwrap()))
-            .unwrap();
+    let mut replica = open_empty(ticket.workspace, identity);
     replica.begin_sitting(sitting).unwrap();
     replica
 }

@@ -8,7 +8,7 @@ use crate::{
     replica::tests::{
         all_records,
         erasure::{closed_review, content_count, erase_notes, promote_to_owner},
-        free_text, send_records,
+        free_text, open_empty, send_records,
     },
     transport::folder::{TrialRestore, pending_erasures},
 };
@@ -50,8 +50,7 @@ fn backed_up_content(replica: &Replica, files: &Files) -> usize {
 
 /// Returns another device with `identity` and `records`.
 fn open_copy(of: &Replica, identity: Identity, records: &[Vec<u8>]) -> Replica {
-    let store = Box::new(crate::store::SqliteStore::in_memory().unwrap());
-    let mut copy = Replica::open(of.workspace(), identity, store).unwrap();
+    let mut copy = open_empty(of.workspace(), identity);
     copy.accept_records(records).unwrap();
     copy
 }

@@ -87,8 +87,7 @@ fn a_member_who_joins_during_a_key_change_receives_the_new_key() {
     let identity = Identity::from_seed([4; 32]);
     let answer = ben.answer_join_request(&join_request(&ticket, &identity, "Dora"), NOW).unwrap();
     assert!(matches!(answer, JoinAnswer::Admitted { .. }), "{answer:?}");
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut dora = Replica::open(ticket.workspace, identity, store).unwrap();
+    let mut dora = open_empty(ticket.workspace, identity);
     sync(&mut ben, &mut dora);
     assert_ne!(control_key(&dora), control_key(&ana));
     sync(&mut ben, &mut ana);
