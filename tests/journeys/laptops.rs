@@ -18,18 +18,10 @@ use std::{
 use muster_base::ids::DeviceId;
 use muster_core::use_case::node_calls::Dial;
 use muster_model::snapshot::Phase;
-use muster_sync::{
-    format::address::NetworkMode,
-    node::{
-        command::NodeOptions,
-        state::{NodeState, SyncedWorkspace},
-    },
-};
+use muster_sync::node::state::{NodeState, SyncedWorkspace};
 use muster_system::background::{BackgroundSync, Duty, Launcher};
 use muster_window::bridge::{AnyCall, Call, NodeBridge as _, NodeThread, requests::Run};
-use muster_window_tests::{MAX_POLLS, POLL_INTERVAL};
-
-use crate::journeys::offline_options;
+use muster_window_tests::{MAX_POLLS, POLL_INTERVAL, loopback_options};
 
 /// A system whose login entry and process are only flags.
 #[derive(Debug, Default)]
@@ -115,11 +107,7 @@ impl Laptops {
         if background.duty() != Duty::Serve {
             return background.retire().unwrap();
         }
-        let options = NodeOptions {
-            mode: Some(NetworkMode::Loopback),
-            network: true,
-            ..offline_options(data_dir)
-        };
+        let options = loopback_options(data_dir);
         let mut node = NodeThread::start(options, || {}).unwrap();
         wait_until("the background is online", || online(&node.poll()).is_some());
         for call in self.introduce(online(&node.poll()).unwrap()) {

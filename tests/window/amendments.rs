@@ -16,16 +16,14 @@ use muster_window::app::App;
 use super::{
     choose_for,
     fake_node::{FakeNode, NO_REQUESTS, NOW},
-    open, open_workspace_on, press, press_anywhere, shows, shows_text,
+    press, press_anywhere, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, level, node_id, person},
 };
 
 const QUESTION: &str = "leadership.ownership";
 
 fn open_on(test_review: TestReview, screen: Screen) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(test_review.node_state());
-    open_workspace_on(&mut window, screen);
-    (window, fake_node)
+    super::open_on(screen, test_review.node_state())
 }
 
 fn assert_requested(fake_node: &FakeNode, edit: &str) {

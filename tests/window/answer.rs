@@ -20,15 +20,13 @@ use muster_window::{app::App, bridge::requests::History, widgets::layout};
 
 use super::{
     fake_node::{self, FakeNode, NO_REQUESTS},
-    guests, open, open_sized, open_workspace_on, press, press_anywhere, press_key, press_shortcut,
-    reply, shows, shows_text,
+    guests, open_on, open_sized, open_workspace_on, press, press_anywhere, press_key,
+    press_shortcut, reply, shows, shows_text,
     test_review::{MARA, TestReview, framework, level, node_id},
 };
 
 fn open_answer_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, Screen::Answer);
-    (window, fake_node)
+    open_on(Screen::Answer, node_state)
 }
 
 fn open_blind_review() -> (Harness<'static, App>, FakeNode) {
@@ -66,8 +64,7 @@ fn next_skips_what_is_answered_after_the_last_open_question() {
     let review = TestReview::begin(Secrecy::Open, ReviewState::Open)
         .answer_all(3)
         .clear_answer("leadership.ownership");
-    let (mut window, _) = open(review.node_state());
-    open_workspace_on(&mut window, Screen::Answer);
+    let (mut window, _) = open_on(Screen::Answer, review.node_state());
     assert_eq!(window.state().state().question, Some(node_id("leadership.ownership")));
     press_key(&mut window, Key::Num2);
     press_key(&mut window, Key::Enter);

@@ -12,14 +12,12 @@ use muster_window::app::App;
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{FakeNode, set_own_role},
-    open, open_sized, open_workspace_on, press, press_anywhere, shows, shows_text,
+    open_on, open_sized, open_workspace_on, press, press_anywhere, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, framework, person},
 };
 
 fn open_collect(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, Screen::Collect);
-    (window, fake_node)
+    open_on(Screen::Collect, node_state)
 }
 
 fn test_review() -> TestReview {

@@ -15,7 +15,7 @@ use muster_scoring::answer::{
     evidence::{Evidence, FileRef},
 };
 use muster_sync::{
-    node::state::{FileAvailability, NodeState, UnopenedWorkspace},
+    node::state::{FileAvailability, NodeState},
     transport::attachments::FileStatus,
 };
 use muster_window::app::App;
@@ -23,7 +23,7 @@ use muster_window::app::App;
 use super::{
     drop_file,
     fake_node::{self, FakeNode},
-    go_to, happens, open, open_workspace_on, press, press_anywhere, shows,
+    go_to, happens, open, open_on, press, press_anywhere, shows,
     test_review::{JONAS, MARA, TestReview, level, node_id},
     type_into,
 };
@@ -88,8 +88,7 @@ fn a_facilitator_opens_a_colleagues_file_beside_the_answer() {
         let here = FileAvailability { status: FileStatus::Here, online_holders: [].into() };
         Arc::make_mut(synced).sync.files = Arc::new([(FILE_ID, here)].into());
     }
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, Screen::Discuss);
+    let (mut window, fake_node) = open_on(Screen::Discuss, node_state);
     press(&mut window, "All questions");
     super::assert_fits(&window);
     press_anywhere(&mut window, &format!("Open {FILE_LABEL}"));
@@ -129,13 +128,7 @@ fn a_file_dropped_on_an_answer_is_attached_to_it() {
 #[test]
 fn a_workspace_under_a_passphrase_is_unlocked_on_home() {
     let mut node_state = fake_node::several_workspaces();
-    node_state.unopened.push(UnopenedWorkspace {
-        path: "/home/mara/muster/0707".into(),
-        sentence: "its key file is under a passphrase".to_owned(),
-        locked: Some(fake_node::workspace_id(7)),
-        needs_keychain: false,
-        is_in_use: false,
-    });
+    node_state.unopened.push(fake_node::locked_workspace());
     let (mut window, fake_node) = open(node_state);
     go_to(&mut window, Screen::Home);
     press(&mut window, "Unlock");
@@ -175,8 +168,7 @@ pub(crate) fn review_with_attachments() -> NodeState {
 
 #[test]
 fn the_files_of_a_package_are_shown_before_saving_and_can_be_unticked() {
-    let (mut window, _) = open(review_with_attachments());
-    open_workspace_on(&mut window, Screen::Result);
+    let (mut window, _) = open_on(Screen::Result, review_with_attachments());
     for button in ["Share", "Options", "Package for an auditor"] {
         press(&mut window, button);
     }

@@ -8,7 +8,7 @@ use muster_sync::node::state::NodeState;
 use muster_window::app::{App, close_without_asking};
 
 use super::{
-    open, open_workspace_on, press, shows,
+    open, open_on, press, shows,
     test_review::TestReview,
     type_into,
     typing::{blind_review, field_value},
@@ -55,8 +55,7 @@ fn the_text_of_a_form_stops_the_user_from_closing_but_not_the_system() {
 #[test]
 fn text_that_survives_a_restart_needs_no_question() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
-    let (mut window, _) = open(test_review.priya_disagrees(4).node_state());
-    open_workspace_on(&mut window, Screen::Result);
+    let (mut window, _) = open_on(Screen::Result, test_review.priya_disagrees(4).node_state());
     press(&mut window, "Write a summary");
     type_into(&mut window, "Summary", "Test the backups");
     assert!(closes(&mut window));
@@ -69,8 +68,7 @@ fn a_name_typed_into_share_needs_no_question_once_it_is_saved() {
         name.clone_into(&mut review.workspace.name);
         review.node_state()
     };
-    let (mut window, fake_node) = open(named("My organisation"));
-    open_workspace_on(&mut window, Screen::Result);
+    let (mut window, fake_node) = open_on(Screen::Result, named("My organisation"));
     super::show_report_options(&mut window);
     super::wait_for(&mut window, "Save the report");
     type_into(&mut window, "Organisation", "Northwind");
@@ -83,8 +81,7 @@ fn a_name_typed_into_share_needs_no_question_once_it_is_saved() {
 
 #[test]
 fn text_in_an_open_cell_needs_a_question() {
-    let (mut window, _) = open(super::plan::test_review().node_state());
-    open_workspace_on(&mut window, Screen::Plan);
+    let (mut window, _) = open_on(Screen::Plan, super::plan::test_review().node_state());
     super::plan::edit_cell(&mut window, "Due: Name an owner", "soon", egui::Key::Enter);
     assert!(!closes(&mut window));
 }

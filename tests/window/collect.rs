@@ -6,20 +6,17 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
-use muster_base::{
-    ids::{DeviceId, EnvelopeId, InviteId},
-    time::Timestamp,
-};
+use muster_base::{ids::EnvelopeId, time::Timestamp};
 use muster_core::{
     navigation::screen::Screen,
     next_step::{NextStep, Situation},
 };
 use muster_model::{
     control::{
-        JoinRequest, ReviewAlarm, ReviewState,
+        ReviewAlarm, ReviewState,
         fold::RejectReason,
         history_event::{EventKind, HistoryEvent, HistoryLine},
-        op::{DeviceCard, Role, Secrecy},
+        op::{Role, Secrecy},
     },
     snapshot::{LaneAccess, LaneView, warning::DeviceExit},
 };
@@ -44,14 +41,12 @@ use muster_window::{
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
-    open, open_sized, open_workspace_on, press, reply, shows, shows_text,
+    open_on, open_sized, open_workspace_on, press, reply, shows, shows_text,
     test_review::{JONAS, LI_NA, MARA, PEOPLE, PRIYA, TestReview, level, person},
 };
 
 fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, Screen::Collect);
-    (window, fake_node)
+    open_on(Screen::Collect, node_state)
 }
 
 fn blind() -> TestReview {
@@ -236,38 +231,7 @@ fn an_observer_is_not_asked_to_answer() {
 #[test]
 fn a_person_who_asks_to_join_is_admitted_here() {
     let mut test_review = blind();
-    let device = DeviceId::from_bytes([90; 32]);
-    let card = DeviceCard {
-        device,
-        recipient: String::new(),
-        endpoint: [90; 32],
-        name: "Phone".to_owned(),
-        recorder: None,
-    };
-    let invite = InviteId::from_bytes([8; 32]);
-    let name = "Tom Brandt".to_owned();
-    let invitation = muster_model::control::Invite {
-        id: invite,
-        role: Role::Respondent,
-        member: None,
-        dimensions: Vec::new(),
-        expires: NOW.plus_millis(86_400_000),
-        revoked: false,
-        joined: Vec::new(),
-        exceeded: false,
-        name: "Tom Brandt".to_owned(),
-        by: test_review.workspace.me.unwrap(),
-    };
-    test_review.workspace.invites.insert(invite, invitation);
-    let request = JoinRequest {
-        invite,
-        card,
-        name,
-        proof: Vec::new(),
-        at: NOW,
-        reason: muster_model::control::WaitReason::HigherRole,
-    };
-    test_review.workspace.requests.insert(device, request);
+    super::collect_rows::add_join_request(&mut test_review.workspace, Role::Respondent);
     let (mut window, fake_node) = open_page(test_review.node_state());
     press(&mut window, "Accept: Tom Brandt");
     assert!(fake_node.requested()[0].contains("Accept("));

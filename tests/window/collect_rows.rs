@@ -35,7 +35,7 @@ use super::{
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
     go_to,
     guests::with_guest,
-    open, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
+    open_on, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
     shows_text, tab_to,
     test_review::{JONAS, LI_NA, MARA, PEOPLE, person},
 };
@@ -58,9 +58,7 @@ pub(super) fn node_state(
 }
 
 fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, Screen::Collect);
-    (window, fake_node)
+    open_on(Screen::Collect, node_state)
 }
 
 fn open_unfolded(node_state: NodeState) -> Harness<'static, App> {
@@ -81,19 +79,19 @@ fn why_disabled(window: &Harness<'_, App>, name: &str) -> String {
 /// Returns a workspace that Tom's phone asks to join with `role`.
 pub(super) fn with_join_request(role: Role) -> (Workspace, DeviceId) {
     let mut workspace = workspace();
+    let device = add_join_request(&mut workspace, role);
+    (workspace, device)
+}
+
+/// Adds an invitation with `role` for Tom, and the request of his phone to join.
+pub(super) fn add_join_request(workspace: &mut Workspace, role: Role) -> DeviceId {
     let id = InviteId::from_bytes([8; 32]);
     let device = DeviceId::from_bytes([90; 32]);
     let invite = Invite {
-        id,
         role,
-        member: None,
-        dimensions: Vec::new(),
         expires: NOW.plus_millis(86_400_000),
-        revoked: false,
-        joined: Vec::new(),
-        exceeded: false,
         name: "Tom Brandt".to_owned(),
-        by: workspace.me.unwrap(),
+        ..super::invite::invite(workspace, id)
     };
     let card = DeviceCard {
         device,
@@ -113,7 +111,7 @@ pub(super) fn with_join_request(role: Role) -> (Workspace, DeviceId) {
     };
     workspace.invites.insert(id, invite);
     workspace.requests.insert(device, request);
-    (workspace, device)
+    device
 }
 
 #[test]
@@ -318,22 +316,7 @@ fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
     for (people, is_advised) in [(&PEOPLE[..2], false), (&PEOPLE[..], true)] {
         let workspace = fake_node::workspace(1, "Northwind Hospitals", people);
         let offline = |member: &muster_model::control::Member| {
-            let peer = muster_sync::node::state::PeerDevice {
-                has_current_key: true,
-                unsent: [].into(),
-                member: member.id,
-                online: false,
-                last_seen: None,
-                has_everything: false,
-                has_more: false,
-                fingerprints: [].into(),
-                lacks: 0,
-                was_connected: true,
-                transport: None,
-                other_format: None,
-                last_disconnect: None,
-            };
-            (member.devices[0].device, peer)
+            (member.devices[0].device, fake_node::offline_peer(member.id))
         };
         let others = || workspace.members.values().filter(|it| Some(it.id) != workspace.me);
         let set_peers = |sync: &mut SyncState| sync.peers = others().map(offline).collect();

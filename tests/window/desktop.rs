@@ -8,10 +8,9 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
-use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
-use muster_sync::node::command::NodeOptions;
+use muster_core::navigation::screen::Screen;
 use muster_window::app::App;
-use muster_window_tests::drop_files;
+use muster_window_tests::{drop_files, node_options};
 
 use super::{
     fake_node, go_to, open, open_with_node, press, press_key, shows, shows_text, wait_for,
@@ -112,12 +111,7 @@ fn each_file_of_a_mix_gets_its_turn_on_every_page() {
         };
         let paths: Vec<PathBuf> = MIX.map(write).into();
         let data_dir = folder.path().join("data");
-        let mut window = open_with_node(NodeOptions {
-            data_dir,
-            mode: None,
-            network: false,
-            describe_refusal: english_refusal,
-        });
+        let mut window = open_with_node(node_options(&data_dir));
         press(&mut window, muster_core::text::i18n::tr!("welcome-start"));
         wait_until(&mut window, |it| shows_text(it, "Ad hoc"));
         window.get_all_by_label_contains("Ad hoc").next().unwrap().click_accesskit();

@@ -81,9 +81,7 @@ pub(super) fn respondent(phase: ReviewState, stage: Option<DeliveryStage>) -> No
 }
 
 fn open_on(screen: Screen, state: NodeState) -> Harness<'static, App> {
-    let (mut window, _) = open(state);
-    open_workspace_on(&mut window, screen);
-    window
+    super::open_on(screen, state).0
 }
 
 #[test]
@@ -151,8 +149,7 @@ fn guests_and_removed_members_are_not_counted() {
 
 #[test]
 fn collect_shows_who_is_online() {
-    let (mut window, _) = open(collecting(Secrecy::Open));
-    open_workspace_on(&mut window, Screen::Collect);
+    let window = open_on(Screen::Collect, collecting(Secrecy::Open));
     for (name, presence) in [("Jonas Weber", "online"), ("Li Na", "Not connected")] {
         let avatar = window.get_by_role_and_label(egui::Role::Image, name);
         assert_eq!(avatar.accesskit_node().description().as_deref(), Some(presence));

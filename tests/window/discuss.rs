@@ -32,8 +32,8 @@ use muster_window::{app::App, bridge::requests::History};
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
-    go_to, open, open_sized, open_workspace_on, press, press_anywhere, press_key, press_shortcut,
-    reply, shows, shows_text,
+    go_to, open, open_on, open_sized, open_workspace_on, press, press_anywhere, press_key,
+    press_shortcut, reply, shows, shows_text,
     test_review::{
         JONAS, LI_NA, MARA, PEOPLE, PRIYA, TestReview, framework, level, node_id, person,
     },
@@ -139,8 +139,7 @@ fn people_and_their_words_stand_on_the_levels() {
 #[test]
 fn with_nothing_left_the_primary_button_leads_to_the_result() {
     for test_review in [with_agreement(disagreement().rate_the_rest()), revealed().answer_all(3)] {
-        let (mut window, _) = open(test_review.node_state());
-        open_workspace_on(&mut window, Screen::Discuss);
+        let (mut window, _) = open_on(Screen::Discuss, test_review.node_state());
         assert!(shows(&window, "To decide: 0"));
         press(&mut window, "See the result");
         assert_eq!(window.state().state().screen, Screen::Result);
@@ -418,8 +417,7 @@ fn the_details_show_what_was_agreed_before() {
 
 #[test]
 fn the_full_screen_shows_one_question_alone() {
-    let (mut window, _) = open(TestReview::with_disagreements().node_state());
-    open_workspace_on(&mut window, Screen::Discuss);
+    let (mut window, _) = open_on(Screen::Discuss, TestReview::with_disagreements().node_state());
     assert!(shows(&window, "Result"), "the sidebar is there");
     press_key(&mut window, Key::F);
     assert!(!shows(&window, "Result"));

@@ -8,18 +8,13 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_core::navigation::screen::Screen;
-use muster_model::{
-    content::agreement::Agreement,
-    control::{ReviewState, op::Secrecy},
-};
-use muster_scoring::answer::judgement::Decision;
+use muster_model::control::{ReviewState, op::Secrecy};
 use muster_window::app::App;
 
 use super::{
-    DEFAULT_SIZE, SMALL_SIZES, assert_fits,
-    fake_node::NOW,
-    open, open_sized, open_workspace_on, press, press_key, shows, shows_text,
-    test_review::{JONAS, LI_NA, MARA, PRIYA, TestReview, level, node_id},
+    DEFAULT_SIZE, SMALL_SIZES, assert_fits, open_on, open_sized, open_workspace_on, press,
+    press_key, shows, shows_text,
+    test_review::{JONAS, LI_NA, MARA, PRIYA, TestReview, level},
 };
 
 /// Opens the grid. Mara answers 4 where the three others answer 2 or 3.
@@ -47,8 +42,7 @@ fn members_without_an_answer_are_named_beside_the_question() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed)
         .answer(MARA, "staffing.capacity", level(4))
         .answer(JONAS, "staffing.capacity", level(2));
-    let (mut window, _) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Discuss);
+    let (mut window, _) = open_on(Screen::Discuss, test_review.node_state());
     press(&mut window, "All questions");
     assert!(shows(&window, "No answer from Li Na and Priya Raman"));
     press_key(&mut window, Key::H);
@@ -64,20 +58,8 @@ fn compare_fits_a_small_window() {
 
 #[test]
 fn agreed_questions_are_marked_and_listed_last() {
-    let mut test_review = TestReview::with_disagreements();
-    let question = node_id("leadership.ownership");
-    let agreed = Agreement {
-        value: Some(level(4).value),
-        decision: Decision::Agreed,
-        reason: String::new(),
-        dissent: Vec::new(),
-        based_on: test_review.review.current_answers(&question),
-    };
-    let by = test_review.workspace.me;
-    let agreements = vec![(agreed, by, NOW)];
-    test_review.review.dossier.agreed.insert(question, agreements);
-    let (mut window, _) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Discuss);
+    let test_review = TestReview::with_disagreements().agree("leadership.ownership", 4);
+    let (mut window, _) = open_on(Screen::Discuss, test_review.node_state());
     press(&mut window, "All questions");
     let rows: Vec<String> = window
         .query_all_by_label_contains(": n 2, median")
@@ -96,8 +78,7 @@ fn agreed_questions_are_marked_and_listed_last() {
 #[test]
 fn a_checked_question_shows_the_level_that_was_found() {
     let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(4).check_all();
-    let (mut window, _) = open(review.node_state());
-    open_workspace_on(&mut window, Screen::Discuss);
+    let (mut window, _) = open_on(Screen::Discuss, review.node_state());
     press(&mut window, "All questions");
     assert!(shows(&window, "Checked: 2"));
 }
@@ -105,8 +86,7 @@ fn a_checked_question_shows_the_level_that_was_found() {
 #[test]
 fn a_check_is_begun_from_the_list_of_all_questions() {
     let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(4);
-    let (mut window, _) = open(review.node_state());
-    open_workspace_on(&mut window, Screen::Discuss);
+    let (mut window, _) = open_on(Screen::Discuss, review.node_state());
     press(&mut window, "All questions");
     press(&mut window, "Add a check");
     assert!(shows(&window, "Save check"));

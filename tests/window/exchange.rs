@@ -18,12 +18,11 @@ use muster_window::{app::App, bridge::requests::Run};
 use super::{
     collect_rows::{node_state, with_role, workspace},
     fake_node::{self, FakeNode, NO_REQUESTS},
-    open, open_workspace_on, press, press_anywhere, press_key, reply, shows, shows_text, type_into,
+    open_on, press, press_anywhere, press_key, reply, shows, shows_text, type_into,
 };
 
 fn open_dialog(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, fake_node) = open_on(Screen::Collect, node_state);
     super::open_sync_details(&mut window);
     (window, fake_node)
 }

@@ -505,25 +505,35 @@ pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState 
     for member in workspace.members.values().filter(|it| Some(it.id) != workspace.me) {
         let is_second = member.seniority == 1;
         let peer = PeerDevice {
-            has_current_key: true,
-            unsent: BTreeMap::new(),
-            member: member.id,
             online: is_second && mode != NetworkMode::Off,
             last_seen: (member.seniority < 3).then_some(Timestamp(NOW.0 - 3_600_000)),
             has_everything: is_second,
-            has_more: false,
-            fingerprints: [].into(),
-            lacks: 0,
-            was_connected: true,
-            transport: None,
-            other_format: None,
-            last_disconnect: None,
+            ..offline_peer(member.id)
         };
         if let Some(card) = member.devices.first() {
             sync.peers.insert(card.device, peer);
         }
     }
     sync
+}
+
+/// Returns a device of `member` that is offline and has never been seen.
+pub(super) fn offline_peer(member: MemberId) -> PeerDevice {
+    PeerDevice {
+        has_current_key: true,
+        unsent: BTreeMap::new(),
+        member,
+        online: false,
+        last_seen: None,
+        has_everything: false,
+        has_more: false,
+        fingerprints: [].into(),
+        lacks: 0,
+        was_connected: true,
+        transport: None,
+        other_format: None,
+        last_disconnect: None,
+    }
 }
 
 /// Returns a node state with these workspaces and their network modes.
@@ -559,6 +569,17 @@ pub(super) fn several_workspaces() -> NodeState {
         is_in_use: false,
     });
     node_state
+}
+
+/// Returns workspace number 7, whose key file is under a passphrase.
+pub(super) fn locked_workspace() -> UnopenedWorkspace {
+    UnopenedWorkspace {
+        path: "/home/mara/muster/0707".into(),
+        sentence: "its key file is under a passphrase".to_owned(),
+        locked: Some(workspace_id(7)),
+        needs_keychain: false,
+        is_in_use: false,
+    }
 }
 
 /// Returns the state of a device that has only the example.

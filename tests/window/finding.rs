@@ -8,17 +8,14 @@ use muster_model::control::{ReviewState, op::Secrecy};
 use muster_window::{app::App, files};
 
 use super::{
-    fake_node, happens, open, open_workspace_on, press, press_key, press_shortcut, shows,
-    shows_text,
+    fake_node, happens, open, open_on, press, press_key, press_shortcut, shows, shows_text,
     test_review::{TestReview, framework, node_id},
     type_into, wait_for,
 };
 
 /// Opens `test_review` on `screen`.
 fn open_page(test_review: TestReview, screen: Screen) -> Harness<'static, App> {
-    let (mut window, _) = open(test_review.node_state());
-    open_workspace_on(&mut window, screen);
-    window
+    open_on(screen, test_review.node_state()).0
 }
 
 /// Searches for `query` in the command palette, and opens the first result.

@@ -40,7 +40,7 @@ use super::{
     go_to, happens,
     invite::{copy_text, enter_people, enter_person},
     journeys::{create_workspace, is_saved, open_offline, open_review},
-    open, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
+    open_on, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
     shows_text,
     test_review::PEOPLE,
     type_into, wait_for, wait_until,
@@ -71,12 +71,6 @@ fn team(change: impl FnOnce(&mut SyncState)) -> NodeState {
     let mut node_state = fake_node::node_state(vec![(workspace, NetworkMode::Off)]);
     change(&mut Arc::make_mut(node_state.workspaces.values_mut().next().unwrap()).sync);
     node_state
-}
-
-fn open_on(screen: Screen, node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, screen);
-    (window, fake_node)
 }
 
 /// Presses the button `name`, and enters `path` in the dialog that it opens.

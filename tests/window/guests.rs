@@ -20,7 +20,7 @@ use super::{
     drop_file, fake_node, go_to,
     invite::enter_people,
     journeys::{create_workspace, open_offline, open_review},
-    open, open_workspace_on, press, press_key, reply, shows, shows_text,
+    open, open_on, open_workspace_on, press, press_key, reply, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, framework, level, person},
     type_into, wait_for, wait_until,
 };
@@ -97,8 +97,7 @@ fn people_without_muster_are_added_from_a_list_and_asked_in_their_way() {
 #[test]
 fn answers_of_a_guest_are_recorded_by_keyboard_and_marked_as_theirs() {
     let test_review = with_guest(Secrecy::Blind).answer(MARA, "leadership.ownership", level(4));
-    let (mut window, fake_node) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Answer);
+    let (mut window, fake_node) = open_on(Screen::Answer, test_review.node_state());
     assert!(!shows(&window, "Interview with Jonas Weber"));
     go_to(&mut window, Screen::Collect);
     press(&mut window, "Interview: Jonas Weber");
@@ -161,8 +160,7 @@ fn dropped_replies_are_shown_before_they_are_recorded() {
     let folder = tempfile::tempdir().unwrap();
     let reply = folder.path().join("Jonas Weber.txt");
     fs::write(&reply, "Hi Mara,\n\nS1 3, two vacancies\nS2 2 or 3\n").unwrap();
-    let (mut window, fake_node) = open(with_guest(Secrecy::Blind).node_state());
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, fake_node) = open_on(Screen::Collect, with_guest(Secrecy::Blind).node_state());
     drop_file(&mut window, &reply);
     wait_for(&mut window, "It has no reference code, so anyone could have written it");
     assert!(!shows(&window, "Record 1 answer"), "the name of the file proves nothing");
@@ -200,8 +198,7 @@ fn several_replies_and_their_submission_are_one_changeset_even_without_the_open_
         fs::write(folder.path().join(name), format!("ID,Level\n{}\n", rows.join("\n"))).unwrap();
     }
     let review = test_review.review.id;
-    let (mut window, fake_node) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, fake_node) = open_on(Screen::Collect, test_review.node_state());
     drop_file(&mut window, folder.path());
     for name in names {
         wait_for(&mut window, "2 replies");
@@ -220,8 +217,8 @@ fn free_text_in_an_earlier_review_gets_the_level_that_the_user_chooses() {
     let folder = tempfile::tempdir().unwrap();
     let table = folder.path().join("last year.csv");
     fs::write(&table, "Key,Rating\nS2,Defined\nS1,ask Tom when he is back\n").unwrap();
-    let (mut window, _fake_node) = open(with_guest(Secrecy::Blind).node_state());
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, _fake_node) =
+        open_on(Screen::Collect, with_guest(Secrecy::Blind).node_state());
     drop_file(&mut window, &table);
     wait_for(&mut window, "Import");
     assert!(shows_text(&window, "1 answer"));
@@ -246,8 +243,7 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_says_so() {
         changed_by: None,
     });
     test_review = test_review.answer(JONAS, "staffing.roles", Answer { recording, ..level(5) });
-    let (mut window, fake_node) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, fake_node) = open_on(Screen::Collect, test_review.node_state());
     // By itself, a sheet with a further column would get the preview of a table.
     drop_file(&mut window, folder.path());
     give_to_jonas(&mut window, "Jonas Weber.csv");
@@ -262,8 +258,7 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_says_so() {
 #[test]
 fn a_reply_with_only_words_stays_on_the_page_until_it_was_in_view() {
     let folder = tempfile::tempdir().unwrap();
-    let (mut window, fake_node) = open(with_guest(Secrecy::Blind).node_state());
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, fake_node) = open_on(Screen::Collect, with_guest(Secrecy::Blind).node_state());
     for (name, text) in [("words.txt", "2 on both\n"), ("answer.txt", "S1 3\n")] {
         fs::write(folder.path().join(name), text).unwrap();
     }
@@ -287,8 +282,7 @@ fn a_reply_that_names_no_review_is_for_the_review_shown() {
     let id = ReviewId::from_bytes([4; 16]);
     let plants = Review { id, title: "Plants".to_owned(), ..test_review.review.clone() };
     test_review.workspace.reviews.insert(id, plants.into());
-    let (mut window, fake_node) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, fake_node) = open_on(Screen::Collect, test_review.node_state());
     drop_file(&mut window, &reply);
     give_to_jonas(&mut window, "Jonas Weber.txt");
     assert!(shows(&window, "It was a pleasure to meet you."));
@@ -309,8 +303,7 @@ fn compare_and_agree_say_how_the_answer_of_a_guest_came() {
         "leadership.ownership",
         Answer { recording, ..level(4) },
     );
-    let (mut window, _) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Discuss);
+    let (mut window, _) = open_on(Screen::Discuss, test_review.node_state());
     press(&mut window, "All questions");
     let in_panel = "Jonas Weber · email, recorded by Mara Okafor, given on ";
     assert!(
@@ -328,8 +321,7 @@ fn a_mail_that_is_opened_with_muster_is_previewed_as_a_reply() {
     let folder = tempfile::tempdir().unwrap();
     let reply = folder.path().join("reply.eml");
     fs::write(&reply, "From: Jonas Weber <jonas@example.com>\nSubject: Re\n\nS1 3\n").unwrap();
-    let (mut window, _) = open(with_guest(Secrecy::Blind).node_state());
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, _) = open_on(Screen::Collect, with_guest(Secrecy::Blind).node_state());
     let (sender, files) = std::sync::mpsc::sync_channel(1);
     sender.send(reply).unwrap();
     window.state_mut().open_files(files);
@@ -357,8 +349,7 @@ fn a_guest_is_missing_only_until_every_scored_question_is_answered() {
             test_review =
                 test_review.answer(JONAS, question.id.as_str(), Answer { recording, ..level(3) });
         }
-        let (mut window, _) = open(test_review.node_state());
-        open_workspace_on(&mut window, Screen::Collect);
+        let (mut window, _) = open_on(Screen::Collect, test_review.node_state());
         assert!(shows(
             &window,
             &format!(
@@ -378,8 +369,7 @@ fn an_earlier_review_with_unknown_questions_leads_to_their_import() {
     let folder = tempfile::tempdir().unwrap();
     let table = folder.path().join("kitchen.csv");
     fs::write(&table, "Id,Question,Level\nK-1,Is the oven clean?,2\nK-2,Is the milk cold?,3\nK-3,Are knives sharp?,1\n").unwrap();
-    let (mut window, _) = open(with_guest(Secrecy::Open).node_state());
-    open_workspace_on(&mut window, Screen::Result);
+    let (mut window, _) = open_on(Screen::Result, with_guest(Secrecy::Open).node_state());
     window.state_mut().state_mut().data_dir = Some(folder.path().to_owned());
     muster_window::files::ask_in_window(&window.ctx);
     super::press_anywhere(&mut window, "Import an earlier review");
@@ -393,8 +383,7 @@ fn an_earlier_review_with_unknown_questions_leads_to_their_import() {
 
 #[test]
 fn a_reply_opens_at_its_top() {
-    let (mut window, _) = open(with_guest(Secrecy::Blind).node_state());
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, _) = open_on(Screen::Collect, with_guest(Secrecy::Blind).node_state());
     let lines: Vec<_> = (1..=9).map(|n| format!("L{n} roughly 2\nS{n} roughly 2")).collect();
     window.event(egui::Event::Paste(lines.join("\n")));
     give_to_jonas(&mut window, "Pasted text");

@@ -19,7 +19,7 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
-use muster_core::navigation::screen::Screen;
+use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
 use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_window::{
     app::App,
@@ -52,6 +52,22 @@ static FONTS_WITHOUT_OUTLINES: LazyLock<FontDefinitions> = LazyLock::new(|| {
 /// Opens the window over any bridge.
 pub fn open_with_bridge(bridge: Box<dyn NodeBridge>) -> Harness<'static, App> {
     open_with_bridge_sized(bridge, DEFAULT_SIZE)
+}
+
+/// Returns the options of a node that leaves the mode to its workspaces, and starts no network.
+pub fn node_options(data_dir: &Path) -> NodeOptions {
+    let data_dir = data_dir.to_owned();
+    NodeOptions { data_dir, mode: None, network: false, describe_refusal: english_refusal }
+}
+
+/// Returns the options of a node whose network is switched off.
+pub fn offline_options(data_dir: &Path) -> NodeOptions {
+    NodeOptions { mode: Some(NetworkMode::Off), ..node_options(data_dir) }
+}
+
+/// Returns the options of a node that is online on this machine only.
+pub fn loopback_options(data_dir: &Path) -> NodeOptions {
+    NodeOptions { mode: Some(NetworkMode::Loopback), network: true, ..node_options(data_dir) }
 }
 
 /// Opens the window over a real node, which wakes it.

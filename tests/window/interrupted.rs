@@ -9,15 +9,11 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster_core::navigation::screen::Screen;
-use muster_model::{
-    content::agreement::Agreement,
-    control::{ReviewState, op::Secrecy},
-};
-use muster_scoring::answer::judgement::Decision;
+use muster_model::control::{ReviewState, op::Secrecy};
 use muster_window::app::App;
 
 use super::{
-    fake_node::{self, NO_REQUESTS},
+    fake_node::NO_REQUESTS,
     open, press, shows,
     test_review::{JONAS, MARA, TestReview, level, node_id},
     typing::{
@@ -122,21 +118,6 @@ fn three_disagreements(ranges: [u32; 3]) -> TestReview {
     test_review.rate_the_rest()
 }
 
-/// Adds an agreed answer to the first question.
-fn with_agreement(mut test_review: TestReview) -> TestReview {
-    let question = node_id(QUESTION);
-    let agreed = Agreement {
-        value: Some(level(4).value),
-        decision: Decision::Agreed,
-        reason: String::new(),
-        dissent: Vec::new(),
-        based_on: test_review.review.current_answers(&question),
-    };
-    let by = test_review.workspace.me;
-    test_review.review.dossier.agreed.insert(question, vec![(agreed, by, fake_node::NOW)]);
-    test_review
-}
-
 #[test]
 fn questions_keep_their_order_while_a_group_agrees_on_them() {
     let (mut window, fake_node) = open(three_disagreements([4, 3, 2]).node_state());
@@ -149,7 +130,7 @@ fn questions_keep_their_order_while_a_group_agrees_on_them() {
     send_in_one_frame(&mut window, keys("4"));
     send_in_one_frame(&mut window, chord(Modifiers::CTRL | Modifiers::COMMAND, Key::Enter));
     assert_eq!(question(&window), Some(node_id("leadership.plan")));
-    fake_node.set_node_state(with_agreement(three_disagreements([4, 2, 4])).node_state());
+    fake_node.set_node_state(three_disagreements([4, 2, 4]).agree(QUESTION, 4).node_state());
     window.run();
     send_in_one_frame(&mut window, chord(Modifiers::NONE, Key::ArrowDown));
     // By their new ranges, “budget” would come before “plan”.

@@ -19,7 +19,8 @@ use super::{
     guests::with_guest,
     invite::enter_people,
     journeys::{create_workspace, open_offline, open_review},
-    open, open_sized, open_workspace_on, press, press_anywhere, press_key, shows, shows_text,
+    open, open_on, open_sized, open_workspace_on, press, press_anywhere, press_key, shows,
+    shows_text,
     test_review::{JONAS, TestReview, level, node_id, person},
     type_into,
     typing::{chord, keys, open_question_on, send_in_one_frame},
@@ -99,8 +100,7 @@ fn a_conversation_is_noted_with_and_without_levels_and_leads_to_a_check() {
 
 #[test]
 fn no_character_sets_a_level_wherever_the_focus_is() {
-    let (mut window, fake_node) = open(with_guest(Secrecy::Open).node_state());
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, fake_node) = open_on(Screen::Collect, with_guest(Secrecy::Open).node_state());
     press(&mut window, "Interview: Jonas Weber");
     let characters: String = ('0'..='9').chain('a'..='z').collect();
     for (index, character) in characters.chars().enumerate() {
@@ -123,8 +123,7 @@ fn no_character_sets_a_level_wherever_the_focus_is() {
 #[test]
 fn other_answers_are_folded_have_no_names_and_stay_withheld() {
     for (secrecy, is_withheld) in [(Secrecy::Open, false), (Secrecy::Blind, true)] {
-        let (mut window, _) = open(with_others(secrecy).node_state());
-        open_workspace_on(&mut window, Screen::Collect);
+        let (mut window, _) = open_on(Screen::Collect, with_others(secrecy).node_state());
         press(&mut window, "Interview: Jonas Weber");
         assert!(!shows_text(&window, "every pier") && !shows(&window, "1 person"));
         press(&mut window, "Show: What others said");

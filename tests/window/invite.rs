@@ -31,7 +31,7 @@ use muster_window::{app::App, bridge::requests::Run, task::window_advice};
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, FakeNode, NOW, set_own_role},
-    open, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
+    open_on, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
     shows_text, tab_to,
     test_review::TestReview,
     type_into,
@@ -49,9 +49,7 @@ fn online(workspace: Workspace) -> NodeState {
 }
 
 fn open_collect(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, Screen::Collect);
-    (window, fake_node)
+    open_on(Screen::Collect, node_state)
 }
 
 fn without_invitations(mut node_state: NodeState) -> NodeState {
@@ -77,7 +75,7 @@ fn ticket() -> Ticket {
 }
 
 /// Returns an unused invitation by the user for a respondent, Tom.
-fn invite(workspace: &Workspace, id: InviteId) -> Invite {
+pub(super) fn invite(workspace: &Workspace, id: InviteId) -> Invite {
     Invite {
         id,
         role: Role::Respondent,

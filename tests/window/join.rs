@@ -22,7 +22,7 @@ use muster_window::{app::App, bridge::requests::Run};
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, FakeNode, NO_REQUESTS},
-    go_to, open, open_sized, open_workspace_on, press, press_key, reply, shows, shows_text, tab_to,
+    go_to, open, open_on, open_sized, press, press_key, reply, shows, shows_text, tab_to,
     test_review::PEOPLE,
     type_into, wait_for,
 };
@@ -86,8 +86,8 @@ fn joining(change: impl FnOnce(&mut SyncState, &mut JoinStatus)) -> NodeState {
 #[test]
 fn a_ticket_that_is_opened_with_muster_leads_to_join() {
     let workspace = fake_node::workspace(1, "Northwind Hospitals", &PEOPLE);
-    let (mut window, _) = open(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, _) =
+        open_on(Screen::Collect, fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("ben.ticket");
     std::fs::write(&path, invitation::file_text(&ticket(other_workspace()))).unwrap();

@@ -5,7 +5,7 @@ use std::{path::Path, sync::Arc};
 use egui_kittest::Harness;
 use muster_base::ids::NodeId;
 use muster_core::{
-    navigation::screen::Screen, setup::create::CreateWorkspace, text::advice::english_refusal,
+    navigation::screen::Screen, setup::create::CreateWorkspace,
     use_case::node_calls::EraseRecoveryCode,
 };
 use muster_model::{
@@ -17,19 +17,13 @@ use muster_model::{
     snapshot::Workspace,
 };
 use muster_scoring::answer::{AnswerValue, judgement::Decision};
-use muster_sync::{
-    format::address::NetworkMode,
-    node::{
-        self,
-        command::{ExportedFile, NodeOptions},
-        state::SafetyStep,
-    },
-};
+use muster_sync::node::{self, command::ExportedFile, state::SafetyStep};
 use muster_window::{
     app::App,
     bridge::{Call, requests::Run},
     command::Effect,
 };
+use muster_window_tests::{loopback_options, offline_options};
 
 use super::{
     Unchecked, drop_file, go_to, open_with_node, press, press_anywhere, press_key, press_shortcut,
@@ -41,23 +35,9 @@ use super::{
     type_into, wait_for, wait_until,
 };
 
-pub(super) fn offline_options(data_dir: &Path) -> NodeOptions {
-    NodeOptions {
-        data_dir: data_dir.to_owned(),
-        mode: Some(NetworkMode::Off),
-        network: false,
-        describe_refusal: english_refusal,
-    }
-}
-
 /// Opens a window whose node is online, so that it can make tickets.
 pub(super) fn open_online(data_dir: &Path) -> Harness<'static, App> {
-    let options = NodeOptions {
-        mode: Some(NetworkMode::Loopback),
-        network: true,
-        ..offline_options(data_dir)
-    };
-    open_with_node(options)
+    open_with_node(loopback_options(data_dir))
 }
 
 fn invite_tom(window: &mut Harness<'_, App>) {

@@ -77,11 +77,13 @@ use egui::Vec2;
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_core::{
     navigation::screen::Screen,
-    text::advice::{Advice, english_refusal},
+    text::advice::Advice,
     use_case::{CaseContext, CaseError, EditCase, Outcome, Preview},
 };
-use muster_model::{content::edit::Edit, intent::Changeset, snapshot::Workspace};
-use muster_sync::node::{self, command::NodeOptions, state::NodeState};
+use muster_model::{
+    content::edit::Edit, control::op::Secrecy, intent::Changeset, snapshot::Workspace,
+};
+use muster_sync::node::{self, state::NodeState};
 use muster_window::{
     app::App,
     bridge::Request,
@@ -89,12 +91,12 @@ use muster_window::{
 };
 use muster_window_tests::{
     DEFAULT_SIZE, POLL_INTERVAL, SMALL_SIZES, assert_fits, draw_app, drop_file, go_to, happens,
-    open_with_bridge, open_with_bridge_sized, open_with_node, press, press_anywhere, press_key,
-    press_shortcut, shows, shows_text, tab_to, type_into, wait_for, wait_until,
+    node_options, open_with_bridge, open_with_bridge_sized, open_with_node, press, press_anywhere,
+    press_key, press_shortcut, shows, shows_text, tab_to, type_into, wait_for, wait_until,
 };
 
 use fake_node::FakeNode;
-use muster_base::ids::EnvelopeId;
+use muster_base::ids::{AssessmentId, EnvelopeId};
 
 /// Opens the window over a fake node with `node_state`.
 fn open(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
@@ -109,12 +111,7 @@ fn open_sized(node_state: NodeState, size: Vec2) -> (Harness<'static, App>, Fake
 
 /// Opens the window over a real node in `data_dir`, in a new workspace of Mara's.
 fn open_new_workspace(data_dir: &Path) -> Harness<'static, App> {
-    let options = NodeOptions {
-        data_dir: data_dir.to_owned(),
-        mode: None,
-        network: false,
-        describe_refusal: english_refusal,
-    };
+    let options = node_options(data_dir);
     two_devices::block_on(async {
         let node = node::start_node(options.clone()).await.unwrap();
         let [name, me, device] = ["Northwind", "Mara", "Laptop"].map(str::to_owned);
@@ -134,6 +131,25 @@ fn open_workspace(window: &mut Harness<'_, App>, number: u8) {
 fn open_workspace_on(window: &mut Harness<'_, App>, screen: Screen) {
     window.state_mut().state_mut().open(fake_node::workspace_id(1));
     go_to(window, screen);
+}
+
+/// Opens the window over a fake node with `node_state`, and its first workspace on `screen`.
+fn open_on(screen: Screen, node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
+    let (mut window, fake_node) = open(node_state);
+    open_workspace_on(&mut window, screen);
+    (window, fake_node)
+}
+
+/// Returns the use case that opens “2026 H2”, which isn't blind and has no assignments.
+fn plain_review(assessment: AssessmentId) -> Unchecked {
+    let title = "2026 H2".to_owned();
+    Unchecked(Edit::OpenReview {
+        assessment,
+        title,
+        secrecy: Secrecy::Open,
+        due: None,
+        assignments: Vec::new(),
+    })
 }
 
 /// Opens Sync and backup above the page shown.

@@ -30,7 +30,7 @@ use muster_window::{app::App, bridge::requests::Save, task::window_advice};
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, FakeNode, NO_REQUESTS, set_own_role},
-    open, open_sized, open_with_bridge, open_workspace_on, press, press_key, reply, shows,
+    open_on, open_sized, open_with_bridge, open_workspace_on, press, press_key, reply, shows,
     shows_text, tab_to,
     test_review::{JONAS, MARA, PEOPLE, TestReview, framework, level, node_id, person},
     type_into,
@@ -41,9 +41,7 @@ fn empty_workspace() -> Workspace {
 }
 
 fn open_new_review_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, Screen::NewReview);
-    (window, fake_node)
+    open_on(Screen::NewReview, node_state)
 }
 
 fn open_page(workspace: Workspace) -> (Harness<'static, App>, FakeNode) {
@@ -435,8 +433,7 @@ fn the_page_fits_a_small_window() {
 #[test]
 fn one_click_starts_the_next_review() {
     let finished = TestReview::begin(Secrecy::Open, ReviewState::Closed).answer_all(1);
-    let (mut window, fake_node) = open(finished.node_state());
-    open_workspace_on(&mut window, Screen::Result);
+    let (mut window, fake_node) = open_on(Screen::Result, finished.node_state());
     super::press_anywhere(&mut window, "Start the next review");
     assert!(fake_node.requested()[0].contains("OpenReview"), "{:?}", fake_node.requested());
 }
@@ -453,8 +450,7 @@ fn no_review_starts_beside_an_estimate_with_answers() {
 #[test]
 fn an_estimate_says_why_it_is_not_signed() {
     let estimate = TestReview::begin(Secrecy::Open, ReviewState::Open).short_form().answer_all(1);
-    let (mut window, _) = open(estimate.node_state());
-    open_workspace_on(&mut window, Screen::Result);
+    let (mut window, _) = open_on(Screen::Result, estimate.node_state());
     assert!(shows_text(&window, "Signing needs all 46 questions"));
     super::show_detail(&mut window, "Signatures");
     assert!(!shows(&window, "Ask someone to sign"));

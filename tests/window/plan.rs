@@ -659,15 +659,7 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
     };
     wait_until(&mut window, |it| first(it).is_some());
     let assessment = first(&window).unwrap();
-    let title = "2026 H2".to_owned();
-    let open = Edit::OpenReview {
-        assessment,
-        title,
-        secrecy: Secrecy::Open,
-        due: None,
-        assignments: Vec::new(),
-    };
-    window.state_mut().run_case(Unchecked(open));
+    window.state_mut().run_case(super::plain_review(assessment));
     let review = |window: &Harness<'_, App>| {
         let node_state = window.state().node_state();
         node_state

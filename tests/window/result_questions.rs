@@ -22,14 +22,12 @@ use muster_window::app::App;
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, set_own_role},
-    go_to, open, open_sized, open_workspace_on, press_anywhere, press_key, shows, shows_text,
+    go_to, open_on, open_sized, open_workspace_on, press_anywhere, press_key, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, framework, level},
 };
 
 fn open_page(node_state: NodeState) -> Harness<'static, App> {
-    let (mut window, _) = open(node_state);
-    open_workspace_on(&mut window, Screen::Result);
-    window
+    open_on(Screen::Result, node_state).0
 }
 
 /// Returns a review in which Mara chose the level that `level_of` gives each question.
@@ -124,8 +122,8 @@ fn a_step_on_a_checked_question_asks_for_a_new_check() {
 
 #[test]
 fn a_step_becomes_a_finding_also_above_the_expected_level() {
-    let (mut window, fake_node) = open(review_with(ReviewState::Revealed, |_| 3).node_state());
-    open_workspace_on(&mut window, Screen::Result);
+    let (mut window, fake_node) =
+        open_on(Screen::Result, review_with(ReviewState::Revealed, |_| 3).node_state());
     press_anywhere(&mut window, "Why this tier");
     window.query_all_by_label_contains("Add a finding: ").next().unwrap().click_accesskit();
     window.run();

@@ -25,15 +25,14 @@ use muster_window::{app::App, bridge::requests::Save};
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, set_own_role},
-    open, open_sized, open_workspace_on, press_anywhere, press_key, show_detail, shows, shows_text,
+    open, open_on, open_sized, open_workspace_on, press_anywhere, press_key, show_detail, shows,
+    shows_text,
     test_review::{FINGERPRINT, JONAS, MARA, TestReview, framework, level},
     wait_until,
 };
 
 fn open_page(node_state: NodeState) -> Harness<'static, App> {
-    let (mut window, _) = open(node_state);
-    open_workspace_on(&mut window, Screen::Result);
-    window
+    open_on(Screen::Result, node_state).0
 }
 
 fn open_reasons(node_state: NodeState) -> Harness<'static, App> {
@@ -201,8 +200,7 @@ fn before_the_reveal_a_respondent_sees_no_result_of_their_own_answers() {
 #[test]
 fn a_summary_is_saved_however_it_is_left_and_survives_a_failed_save() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
-    let (mut window, fake_node) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Result);
+    let (mut window, fake_node) = open_on(Screen::Result, test_review.node_state());
     press_anywhere(&mut window, "Write a summary");
     super::type_into(&mut window, "Prepared by", "Dana Reyes");
     assert!(fake_node.requested().is_empty(), "half a name isn't saved");
@@ -221,8 +219,7 @@ fn a_summary_is_saved_however_it_is_left_and_survives_a_failed_save() {
 #[test]
 fn a_proposed_finding_is_deleted_in_its_row() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
-    let (mut window, fake_node) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Result);
+    let (mut window, fake_node) = open_on(Screen::Result, test_review.node_state());
     for button in ["Details of “", "More for ", "Delete the finding"] {
         window.query_all_by_label_contains(button).next().unwrap().click_accesskit();
         window.run();
@@ -271,8 +268,8 @@ fn the_editor_says_when_a_summary_is_too_long_for_the_page() {
 fn finish_offers_to_tick_a_finding_whose_rating_has_recovered() {
     for (level, declines, is_fixed) in [(2, false, false), (3, false, true), (3, true, false)] {
         let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(level);
-        let (mut window, fake_node) = open(review.open_finding("technology.backup").node_state());
-        open_workspace_on(&mut window, Screen::Result);
+        let (mut window, fake_node) =
+            open_on(Screen::Result, review.open_finding("technology.backup").node_state());
         super::press(&mut window, "Finish review");
         assert_eq!(shows_text(&window, "Mark as fixed"), level == 3);
         if declines {

@@ -19,8 +19,7 @@ use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::{app::App, files};
 
 use super::{
-    fake_node::{self, FakeNode},
-    open, open_workspace_on, shows, shows_text,
+    fake_node, open_on, shows, shows_text,
     test_review::{PEOPLE, TestReview},
 };
 
@@ -65,12 +64,6 @@ fn empty_workspace(viewer: Viewer) -> NodeState {
     fake_node::node_state(vec![(workspace, NetworkMode::Off)])
 }
 
-fn open_page(node_state: NodeState, screen: Screen) -> (Harness<'static, App>, FakeNode) {
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, screen);
-    (window, fake_node)
-}
-
 /// Returns the text with which `screen` tells `viewer` about missing rights; `None` if no rights
 /// are missing.
 fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
@@ -106,7 +99,7 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
 fn every_page_explains_to_every_role_which_actions_are_not_allowed() {
     for viewer in VIEWERS {
         let (mut window, _) =
-            open_page(node_state(Secrecy::Open, ReviewState::Open, viewer), Screen::Collect);
+            open_on(Screen::Collect, node_state(Secrecy::Open, ReviewState::Open, viewer));
         for screen in Screen::ALL.into_iter().filter(|it| it.needs_workspace()) {
             window.state_mut().state_mut().go(screen);
             window.run_steps(2);
@@ -123,7 +116,7 @@ fn every_page_explains_to_every_role_which_actions_are_not_allowed() {
 fn every_page_can_be_opened_in_every_role() {
     for viewer in VIEWERS {
         let node_state = Arc::new(node_state(Secrecy::Open, ReviewState::Revealed, viewer));
-        let (window, _) = open_page(NodeState::clone(&node_state), Screen::Collect);
+        let (window, _) = open_on(Screen::Collect, NodeState::clone(&node_state));
         for screen in Screen::ALL.into_iter().filter(|it| *it != Screen::Conflicts) {
             let why_not = muster_window::command::WindowCommand::Go(screen)
                 .why_not(window.state().state(), &node_state);
@@ -135,7 +128,7 @@ fn every_page_can_be_opened_in_every_role() {
 #[test]
 fn without_a_review_members_can_open_one_or_see_who_can() {
     for viewer in VIEWERS {
-        let (mut window, _) = open_page(empty_workspace(viewer), Screen::Collect);
+        let (mut window, _) = open_on(Screen::Collect, empty_workspace(viewer));
         for screen in [Screen::Answer, Screen::Discuss, Screen::Result] {
             window.state_mut().state_mut().go(screen);
             window.run_steps(2);
@@ -154,11 +147,11 @@ fn without_a_review_members_can_open_one_or_see_who_can() {
 fn a_respondent_can_neither_reveal_nor_close_a_review() {
     let viewer = Viewer::Member(Role::Respondent);
     let (window, _) =
-        open_page(node_state(Secrecy::Blind, ReviewState::Open, viewer), Screen::Collect);
+        open_on(Screen::Collect, node_state(Secrecy::Blind, ReviewState::Open, viewer));
     assert!(!shows(&window, "End collecting"));
     assert!(shows(&window, "Only facilitators and owners can end collecting or finish a review."));
     let (window, _) =
-        open_page(node_state(Secrecy::Blind, ReviewState::Closed, viewer), Screen::Collect);
+        open_on(Screen::Collect, node_state(Secrecy::Blind, ReviewState::Closed, viewer));
     assert!(
         !shows(&window, "Only facilitators and owners can end collecting or finish a review."),
         "nothing is left to do"
@@ -169,7 +162,7 @@ fn a_respondent_can_neither_reveal_nor_close_a_review() {
 fn a_disabled_button_gives_its_reason_to_screen_readers() {
     let viewer = Viewer::Member(Role::Observer);
     let (mut window, _) =
-        open_page(node_state(Secrecy::Open, ReviewState::Open, viewer), Screen::Answer);
+        open_on(Screen::Answer, node_state(Secrecy::Open, ReviewState::Open, viewer));
     super::press(&mut window, "Read the questions");
     let button = window.get_by_label("Don't know");
     let node = button.accesskit_node();
@@ -245,7 +238,7 @@ fn no_enabled_button_sends_an_edit_that_a_revealed_or_closed_review_would_refuse
         ),
     ] {
         let (mut window, fake_node) =
-            open_page(node_state(Secrecy::Open, state, Viewer::Member(role)), Screen::Settings);
+            open_on(Screen::Settings, node_state(Secrecy::Open, state, Viewer::Member(role)));
         files::ask_in_window(&window.ctx);
         // Collected on Settings: these include the buttons of the sidebar and the status line,
         // which every page has.

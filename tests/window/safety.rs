@@ -352,11 +352,9 @@ fn a_shared_folder_counts_as_a_backup_if_it_is_current_and_the_user_has_the_code
 #[test]
 fn a_locked_keychain_is_named_and_can_be_tried_again() {
     let unopened = UnopenedWorkspace {
-        path: "/home/mara/muster/0707".into(),
         sentence: String::new(),
-        locked: Some(fake_node::workspace_id(7)),
         needs_keychain: true,
-        is_in_use: false,
+        ..fake_node::locked_workspace()
     };
     let (mut window, fake_node) =
         open(NodeState { unopened: vec![unopened], ..NodeState::default() });

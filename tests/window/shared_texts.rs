@@ -5,11 +5,11 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
-use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
+use muster_core::navigation::screen::Screen;
 use muster_model::{content::edit::Edit, control::op::Role};
 use muster_scoring::answer::judgement::Severity;
-use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_window::app::App;
+use muster_window_tests::loopback_options;
 
 use super::{
     go_to, open_with_node,
@@ -41,12 +41,7 @@ fn two_facilitators() -> TwoDevices {
 
 fn connected_windows(devices: &TwoDevices) -> [Window; 2] {
     [LAPTOP, PAD].map(|device| {
-        let mut window = open_with_node(NodeOptions {
-            data_dir: devices.data_dir(device),
-            mode: Some(NetworkMode::Loopback),
-            network: true,
-            describe_refusal: english_refusal,
-        });
+        let mut window = open_with_node(loopback_options(&devices.data_dir(device)));
         window.state_mut().state_mut().open(devices.workspace);
         window
     })

@@ -31,8 +31,8 @@ use muster_window::{
 
 use super::{
     fake_node::{self, NO_REQUESTS},
-    go_to, open, open_sized, open_workspace, open_workspace_on, press, press_key, press_shortcut,
-    shows, shows_text,
+    go_to, open, open_on, open_sized, open_workspace, open_workspace_on, press, press_key,
+    press_shortcut, shows, shows_text,
     test_review::TestReview,
 };
 
@@ -130,8 +130,7 @@ fn text_grows_and_shrinks_with_the_keyboard() {
 
 #[test]
 fn identical_refusals_show_one_message_which_stays_until_closed() {
-    let (mut window, fake_node) = open(fake_node::several_workspaces());
-    open_workspace_on(&mut window, Screen::Plan);
+    let (mut window, fake_node) = open_on(Screen::Plan, fake_node::several_workspaces());
     for _ in 0..2 {
         let refused = Err(window_advice(&CommandError::Refused(Refusal::ReviewClosed)));
         window.state_mut().run_case(super::Unchecked(Edit::Submit(ReviewId::from_bytes([3; 16]))));
@@ -352,8 +351,7 @@ fn only_the_most_urgent_banner_is_shown() {
                 Some(muster_sync::transport::engine::wire::DisconnectReason::Removed);
         },
     );
-    let (mut window, _) = open(removed);
-    open_workspace_on(&mut window, Screen::Collect);
+    let (mut window, _) = open_on(Screen::Collect, removed);
     assert!(shows_text(&window, "this device was removed"));
     window.state_mut().state_mut().read_only = Some("the disk is full".to_owned());
     window.run();

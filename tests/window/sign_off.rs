@@ -47,13 +47,7 @@ fn open_answered_review(folder: &tempfile::TempDir) -> Harness<'static, App> {
         workspace(window).is_some_and(|it| !it.assessments.is_empty())
     });
     let assessment = *workspace(&window).unwrap().assessments.keys().next().unwrap();
-    window.state_mut().run_case(Unchecked(Edit::OpenReview {
-        assessment,
-        title: "2026 H2".to_owned(),
-        secrecy: Secrecy::Open,
-        due: None,
-        assignments: Vec::new(),
-    }));
+    window.state_mut().run_case(super::plain_review(assessment));
     wait_until(&mut window, |it| review(it).is_some());
     answer(&mut window, "level4");
     super::show_detail(&mut window, "Signatures");

@@ -24,7 +24,7 @@ use muster_window::app::App;
 use super::{
     fake_node::{self, FakeNode, NOW, set_own_role},
     folders::{choose_path, shared_folder},
-    go_to, open, open_workspace_on, press_anywhere, shows, shows_text,
+    go_to, open_on, press_anywhere, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, person},
     wait_until,
 };
@@ -55,9 +55,7 @@ fn open_collect(
         peer.last_seen = Some(NOW);
     }
     change(sync);
-    let (mut window, fake_node) = open(node_state);
-    open_workspace_on(&mut window, Screen::Collect);
-    (window, fake_node)
+    open_on(Screen::Collect, node_state)
 }
 
 #[test]
@@ -171,16 +169,12 @@ pub(super) fn admit_jonas(test: &mut TestReview, at: Timestamp) {
     let by = person(&test.workspace, MARA);
     let admission = AuthoredOperation { op: EnvelopeId::from_bytes([9; 32]), at, by };
     let invite = Invite {
-        id: InviteId::from_bytes([7; 32]),
-        role: Role::Respondent,
         member: Some(person(&test.workspace, JONAS)),
-        dimensions: Vec::new(),
         expires: at,
-        revoked: false,
         joined: vec![(fake_node::device_id(1, 1), admission)],
-        exceeded: false,
         name: "Tom Brandt".to_owned(),
         by,
+        ..super::invite::invite(&test.workspace, InviteId::from_bytes([7; 32]))
     };
     test.workspace.invites.insert(invite.id, invite);
 }

@@ -10,7 +10,7 @@ use muster_model::control::{ReviewState, op::Secrecy};
 use muster_window::app::App;
 
 use super::{
-    open, open_workspace_on, press, press_key,
+    open_on, press, press_key,
     test_review::{JONAS, LI_NA, MARA, PRIYA, TestReview, level},
 };
 
@@ -26,8 +26,7 @@ fn open_page() -> Harness<'static, App> {
         .answer(JONAS, "leadership.ownership", level(1))
         .answer(LI_NA, "leadership.ownership", level(5))
         .answer(PRIYA, "leadership.ownership", level(3));
-    let (mut window, _) = open(test_review.node_state());
-    open_workspace_on(&mut window, Screen::Discuss);
+    let (mut window, _) = open_on(Screen::Discuss, test_review.node_state());
     press(&mut window, "All questions");
     window
 }

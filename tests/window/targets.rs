@@ -220,14 +220,7 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
     });
     let workspace = window.state().node_state().workspaces.values().next().unwrap().clone();
     let assessment = *workspace.workspace.assessments.keys().next().unwrap();
-    let open = Edit::OpenReview {
-        assessment,
-        title: "2026 H2".to_owned(),
-        secrecy: Secrecy::Open,
-        due: None,
-        assignments: Vec::new(),
-    };
-    window.state_mut().run_case(Unchecked(open));
+    window.state_mut().run_case(super::plain_review(assessment));
     wait_until(&mut window, |it| review(it).is_some());
     go_to(&mut window, Screen::Plan);
     open_detail(&mut window, "Targets");

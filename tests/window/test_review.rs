@@ -7,7 +7,10 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_model::{
-    content::finding::{FindingRecord, Occasion},
+    content::{
+        agreement::Agreement,
+        finding::{FindingRecord, Occasion},
+    },
     control::{Member, ReviewState, op::Secrecy},
     snapshot::{LaneAccess, Review, Workspace},
 };
@@ -15,7 +18,7 @@ use muster_scoring::{
     advice::disagreement,
     answer::{
         Answer, AnswerState, AnswerValue, AnswerVersion,
-        judgement::{Check, CheckMethod},
+        judgement::{Check, CheckMethod, Decision},
         setting::{AuthoredSetting, EffectiveSetting, TargetLevel},
     },
     framework::{Framework, shipped_frameworks},
@@ -170,6 +173,20 @@ impl TestReview {
     /// Replaces Priya's answer to the first question, so that she disagrees with the others.
     pub(super) fn priya_disagrees(self, her_level: u32) -> Self {
         self.answer(PRIYA, "leadership.ownership", level(her_level))
+    }
+
+    /// Adds the user's record that the group agreed on `agreed_level` for `question`.
+    pub(super) fn agree(mut self, question: &str, agreed_level: u32) -> Self {
+        let question = node_id(question);
+        let agreed = Agreement {
+            value: Some(level(agreed_level).value),
+            decision: Decision::Agreed,
+            reason: String::new(),
+            dissent: Vec::new(),
+            based_on: self.review.current_answers(&question),
+        };
+        self.review.dossier.agreed.insert(question, vec![(agreed, self.workspace.me, NOW)]);
+        self
     }
 
     /// Sets the target of a dimension or question. `others` are conflicting targets, each with the

@@ -4,7 +4,6 @@ use std::path::{Path, PathBuf};
 
 use egui_kittest::Harness;
 use muster_base::ids::{NodeId, WorkspaceId};
-use muster_core::text::advice::english_refusal;
 use muster_model::{
     content::edit::Edit,
     control::op::{Role, Secrecy},
@@ -17,13 +16,11 @@ use muster_scoring::{
     framework,
 };
 use muster_sync::{
-    format::{address::NetworkMode, ticket::Ticket},
-    node::{
-        self, NodeHandle, clock,
-        command::{NewRecoveryCode, NodeOptions},
-    },
+    format::ticket::Ticket,
+    node::{self, NodeHandle, clock, command::NewRecoveryCode},
 };
 use muster_window::app::App;
+use muster_window_tests::{loopback_options, offline_options};
 use tempfile::TempDir;
 use tokio::join;
 
@@ -62,13 +59,7 @@ pub(super) fn block_on<T>(work: impl Future<Output = T>) -> T {
 }
 
 pub(super) async fn start_online(dir: &Path) -> NodeHandle {
-    let options = NodeOptions {
-        data_dir: dir.to_owned(),
-        mode: Some(NetworkMode::Loopback),
-        network: true,
-        describe_refusal: english_refusal,
-    };
-    node::start_node(options).await.unwrap()
+    node::start_node(loopback_options(dir)).await.unwrap()
 }
 
 /// Starts laptop and pad.
@@ -115,14 +106,7 @@ impl TwoDevices {
 
     /// Opens the window on `device`, without a network.
     pub(super) fn open_window_on(&self, device: &str) -> Harness<'static, App> {
-        let data_dir = self.data_dir(device);
-        let options = NodeOptions {
-            data_dir,
-            mode: Some(NetworkMode::Off),
-            network: false,
-            describe_refusal: english_refusal,
-        };
-        let mut window = open_with_node(options);
+        let mut window = open_with_node(offline_options(&self.data_dir(device)));
         window.state_mut().state_mut().open(self.workspace);
         window.run();
         window
@@ -224,14 +208,7 @@ pub(super) fn question() -> NodeId {
 /// Answers [`question`] on `device`, without a network.
 pub(super) fn answer_offline(devices: &TwoDevices, device: &str, level: &str) {
     block_on(async {
-        let data_dir = devices.data_dir(device);
-        let options = NodeOptions {
-            data_dir,
-            mode: Some(NetworkMode::Off),
-            network: false,
-            describe_refusal: english_refusal,
-        };
-        let node = node::start_node(options).await.unwrap();
+        let node = node::start_node(offline_options(&devices.data_dir(device))).await.unwrap();
         let review = *synced_workspace(&node).reviews.keys().next().unwrap();
         let answer = Answer::new(AnswerValue::Option(level.parse().unwrap()));
         let answers = vec![(question(), Some(answer))];

@@ -1,12 +1,12 @@
 //! Old, finished reviews stay unread until the user opens one.
 
 use egui_kittest::Harness;
-use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
-use muster_sync::node::command::NodeOptions;
+use muster_core::navigation::screen::Screen;
 use muster_window::app::App;
+use muster_window_tests::node_options;
 use muster_world::series::{Series, Team};
 
-use super::{fake_node, go_to, open, open_with_node, open_workspace_on, shows_text};
+use super::{fake_node, go_to, open_on, open_with_node, shows_text};
 
 #[test]
 fn no_page_reads_an_old_review_until_it_is_opened() {
@@ -15,12 +15,7 @@ fn no_page_reads_an_old_review_until_it_is_opened() {
     let saved = series.save();
     let folder = tempfile::tempdir().unwrap();
     saved.install(folder.path());
-    let mut window = open_with_node(NodeOptions {
-        data_dir: folder.path().to_owned(),
-        mode: None,
-        network: false,
-        describe_refusal: english_refusal,
-    });
+    let mut window = open_with_node(node_options(folder.path()));
     let unread = |window: &Harness<'_, App>| {
         let workspace = &window.state().node_state().workspaces[&saved.workspace].workspace;
         [0, 1].map(|it| workspace.reviews[&series.reviews[it]].is_unread())
@@ -52,7 +47,6 @@ fn the_status_line_counts_down_a_long_sync() {
     for synced in node_state.workspaces.values_mut() {
         std::sync::Arc::make_mut(synced).sync.incoming = 900;
     }
-    let (mut window, _) = open(node_state);
-    open_workspace_on(&mut window, Screen::Collect);
+    let (window, _) = open_on(Screen::Collect, node_state);
     assert!(shows_text(&window, "Receiving changes, 900 to go"));
 }

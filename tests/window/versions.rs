@@ -4,16 +4,16 @@ use std::{fs, path::Path};
 
 use egui::{Event, Key, Modifiers};
 use egui_kittest::kittest::Queryable as _;
-use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::{ReviewState, op::Secrecy},
     snapshot::compatibility::{Unreadable, UnreadableScope},
 };
 use muster_scoring::framework::Framework;
-use muster_sync::node::command::NodeOptions;
+use muster_window_tests::node_options;
 
 use super::{
-    drop_file, go_to, open, open_with_node, open_workspace_on, press, press_key, shows_text,
+    drop_file, go_to, open_on, open_with_node, press, press_key, shows_text,
     test_review::TestReview, type_into, wait_for, wait_until,
 };
 
@@ -35,12 +35,7 @@ fn older_data_is_refused_in_one_sentence_and_the_user_starts_afresh() {
     }
     let refusal = |what: &str| format!("{what} is from an older version of Muster");
     let start = || {
-        let mut window = open_with_node(NodeOptions {
-            data_dir: data_dir.path().to_owned(),
-            mode: None,
-            network: false,
-            describe_refusal: english_refusal,
-        });
+        let mut window = open_with_node(node_options(data_dir.path()));
         wait_until(&mut window, |it| shows_text(it, &refusal("An organisation on this device")));
         window
     };
@@ -88,8 +83,7 @@ fn no_page_takes_a_newer_review_for_one_that_has_not_arrived() {
         let mut it = review();
         it.workspace.compatibility.newer_reviews.insert(it.review.id);
         it.workspace.frameworks.retain(|_, _| has_pack);
-        let (mut window, _node) = open(it.node_state());
-        open_workspace_on(&mut window, Screen::Collect);
+        let (mut window, _node) = open_on(Screen::Collect, it.node_state());
         for screen in
             [Screen::Collect, Screen::Discuss, Screen::Result, Screen::Plan, Screen::Answer]
         {
@@ -111,8 +105,7 @@ fn only_the_unknown_entries_of_a_facilitator_are_mentioned() {
             scope,
             count: 46,
         });
-        let (mut window, _node) = open(it.node_state());
-        open_workspace_on(&mut window, Screen::Result);
+        let (window, _node) = open_on(Screen::Result, it.node_state());
         assert_eq!(
             shows_text(&window, "Update Muster to sign this review, because Ben"),
             is_facilitator
@@ -127,8 +120,7 @@ fn the_next_review_takes_the_new_edition_unless_the_framework_is_the_teams_own()
     for (pack, moves_on) in [(earlier, true), (own.as_str(), false)] {
         let framework = Framework::parse(pack.as_bytes(), "pack.yaml").unwrap();
         let last = TestReview::begin_with(framework.into(), Secrecy::Blind, ReviewState::Closed);
-        let (mut window, node) = open(last.answer_all(3).node_state());
-        open_workspace_on(&mut window, Screen::NewReview);
+        let (mut window, node) = open_on(Screen::NewReview, last.answer_all(3).node_state());
         assert_eq!(shows_text(&window, "one serious weakness can hold the tier back"), moves_on);
         press(&mut window, "Start review");
         assert_eq!(node.requested()[0].contains("Migrate"), moves_on);

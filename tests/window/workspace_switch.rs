@@ -9,12 +9,12 @@ use muster_model::snapshot::{Workspace, visible::Visible};
 use muster_scoring::framework::Framework;
 use muster_sync::{
     format::address::NetworkMode,
-    node::state::{NodeEvent, NodeState, UnopenedWorkspace},
+    node::state::{NodeEvent, NodeState},
 };
 use muster_window::{bridge::requests::SyncUntilIdle, files};
 
 use super::{
-    fake_node::workspace_id,
+    fake_node::{locked_workspace, workspace_id},
     go_to, open, open_workspace, open_workspace_on, press, press_key, press_shortcut, reply, shows,
     shows_text,
     test_review::TestReview,
@@ -88,13 +88,7 @@ fn late_replies_and_messages_wait_for_their_workspace() {
 #[test]
 fn the_window_starts_on_home_if_another_workspace_is_locked() {
     let mut node_state = blind_review().node_state();
-    node_state.unopened.push(UnopenedWorkspace {
-        path: "/home/mara/muster/0707".into(),
-        sentence: "its key file is under a passphrase".to_owned(),
-        locked: Some(workspace_id(7)),
-        needs_keychain: false,
-        is_in_use: false,
-    });
+    node_state.unopened.push(locked_workspace());
     let (window, _) = open(node_state);
     let state = window.state().state();
     assert_eq!((state.screen, state.workspace), (Screen::Home, None));

@@ -1,17 +1,14 @@
 //! Blind reviews: no respondent's device can decrypt another's answer before the reveal. Afterwards
 //! all members see all answers.
 
-use muster_core::text::advice::english_refusal;
 use muster_model::{
     content::{agreement::Agreement, edit::Edit},
     control::op::Secrecy,
     intent::Caution,
 };
 use muster_scoring::answer::{AnswerValue, judgement::Decision};
-use muster_sync::{
-    format::address::NetworkMode,
-    node::{self, command::NodeOptions},
-};
+use muster_sync::node;
+use muster_window_tests::offline_options;
 use muster_world::{World, run_in_parallel};
 use serde_json::{Value, json};
 
@@ -64,14 +61,7 @@ fn run_commands(device: &Device, commands: &[&[&str]]) -> Vec<(String, String)> 
 fn snapshot_text(device: &Device) -> String {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {
-        let data_dir = device.dir.clone();
-        let options = NodeOptions {
-            data_dir,
-            mode: Some(NetworkMode::Off),
-            network: false,
-            describe_refusal: english_refusal,
-        };
-        let node = node::start_node(options).await.unwrap();
+        let node = node::start_node(offline_options(&device.dir)).await.unwrap();
         let text = format!("{:?}", node.watch_state().borrow());
         node.stop().await;
         text

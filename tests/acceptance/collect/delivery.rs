@@ -3,11 +3,8 @@
 
 use std::{fs, path::Path};
 
-use muster_core::text::advice::english_refusal;
-use muster_sync::{
-    node::{self, command::NodeOptions},
-    transport::folder::FolderKind,
-};
+use muster_sync::{node, transport::folder::FolderKind};
+use muster_window_tests::node_options;
 use serde_json::json;
 use tempfile::TempDir;
 
@@ -265,12 +262,7 @@ fn a_shared_folder_sends_answers_and_a_backup_does_not() {
 /// Creates the folder `path` if it is missing, and adds it to the device's workspace.
 fn add_folder(device: &Device, path: &Path, kind: FolderKind) {
     fs::create_dir_all(path).unwrap();
-    let options = NodeOptions {
-        data_dir: device.dir.clone(),
-        mode: None,
-        network: false,
-        describe_refusal: english_refusal,
-    };
+    let options = node_options(&device.dir);
     tokio::runtime::Runtime::new().unwrap().block_on(async {
         let node = node::start_node(options).await.unwrap();
         let workspace = *node.watch_state().borrow().workspaces.keys().next().unwrap();

@@ -14,8 +14,7 @@ use std::{
 use muster_base::time::Timestamp;
 use muster_model::snapshot::Workspace;
 use muster_sync::node;
-
-use super::window::offline;
+use muster_window_tests::offline_options;
 
 const HOUR_MS: u64 = 3_600_000;
 
@@ -92,7 +91,7 @@ impl<'a> Snapshot<'a> {
 pub(super) fn read_workspace(data_dir: &Path) -> Workspace {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let node_state = runtime.block_on(async {
-        let node = node::start_node(offline(data_dir)).await.unwrap();
+        let node = node::start_node(offline_options(data_dir)).await.unwrap();
         let node_state = Arc::clone(&node.watch_state().borrow());
         node.stop().await;
         node_state

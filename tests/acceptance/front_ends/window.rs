@@ -7,14 +7,10 @@ use egui_kittest::{
     Harness, Node,
     kittest::{By, NodeT as _, Queryable as _},
 };
-use muster_core::{
-    navigation::screen::Screen,
-    text::{advice::english_refusal, i18n::Locale},
-};
+use muster_core::{navigation::screen::Screen, text::i18n::Locale};
 use muster_model::snapshot::Workspace;
-use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_window::{app::App, files};
-use muster_window_tests::{drop_file, open_with_node};
+use muster_window_tests::{drop_file, offline_options, open_with_node};
 
 /// Pause between two frames while the window works in the background. Its node ends the pause
 /// early.
@@ -26,21 +22,12 @@ const MAX_PAUSES: usize = 2_400;
 const FIELDS: &[Role] = &[Role::TextInput, Role::MultilineTextInput];
 const BUTTONS: &[Role] = &[Role::Button, Role::CheckBox, Role::RadioButton, Role::ComboBox];
 
-pub(super) fn offline(data_dir: &Path) -> NodeOptions {
-    NodeOptions {
-        data_dir: data_dir.to_owned(),
-        mode: Some(NetworkMode::Off),
-        network: false,
-        describe_refusal: english_refusal,
-    }
-}
-
 pub(super) struct Window(Harness<'static, App>);
 
 impl Window {
     /// Opens the only workspace in `data_dir`.
     pub(super) fn open(data_dir: &Path) -> Self {
-        let mut window = Self(open_with_node(offline(data_dir)));
+        let mut window = Self(open_with_node(offline_options(data_dir)));
         files::ask_in_window(&window.0.ctx);
         window.0.state_mut().state_mut().data_dir = Some(data_dir.to_owned());
         let workspace = window.workspace().id;

@@ -2,13 +2,8 @@
 
 use std::fs;
 
+use super::mapped_tables::write;
 use crate::support::devices::{Device, FRAMEWORK, Team, start_review};
-
-fn write(device: &Device, name: &str, content: impl AsRef<[u8]>) -> String {
-    let path = device.dir.with_file_name(name);
-    fs::write(&path, content).unwrap();
-    path.display().to_string()
-}
 
 #[test]
 fn an_own_table_needs_no_option_and_gives_no_warning() {

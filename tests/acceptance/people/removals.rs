@@ -24,6 +24,14 @@ fn submit_answer(device: &Device, level: &str) {
     device.ok(&["--offline", "send"]);
 }
 
+/// Returns a team in which Cleo is a facilitator, and knows it.
+fn team_with_facilitator(options: &[&str]) -> Team {
+    let team = Team::new(options);
+    team.ana.ok(&["--offline", "member", "edit", "Cleo", "--role", "facilitator"]);
+    send_bundle(&team.ana, &team.cleo);
+    team
+}
+
 /// Returns the combined level of [`QUESTION`] in the result, as text.
 fn counted_value(device: &Device) -> Value {
     let result = device.json(&["--offline", "result", "--early"]);
@@ -164,10 +172,8 @@ fn a_review_survives_the_concurrent_removal_of_its_author() {
 
 #[test]
 fn a_closed_result_survives_a_concurrent_second_closing_by_an_owner() {
-    let team = Team::new(&[]);
+    let team = team_with_facilitator(&[]);
     let Team { ana, ben, cleo, .. } = &team;
-    ana.ok(&["--offline", "member", "edit", "Cleo", "--role", "facilitator"]);
-    send_bundle(ana, cleo);
     submit_answer(ben, "2");
     send_bundle(ben, cleo);
     send_bundle(ben, ana);
@@ -193,10 +199,8 @@ fn a_closed_result_survives_a_concurrent_second_closing_by_an_owner() {
 
 #[test]
 fn answers_that_one_facilitators_ending_missed_count_when_another_accepts_them() {
-    let team = Team::new(&["--blind"]);
+    let team = team_with_facilitator(&["--blind"]);
     let Team { ana, ben, cleo, .. } = &team;
-    ana.ok(&["--offline", "member", "edit", "Cleo", "--role", "facilitator"]);
-    send_bundle(ana, cleo);
     submit_answer(ben, "2");
     send_bundle(ben, ana);
     cleo.ok(&["--offline", "review", "end", "--yes"]);
@@ -212,10 +216,8 @@ fn answers_that_one_facilitators_ending_missed_count_when_another_accepts_them()
 
 #[test]
 fn after_two_concurrent_endings_the_answers_known_to_either_count() {
-    let team = Team::new(&[]);
+    let team = team_with_facilitator(&[]);
     let Team { ana, ben, cleo, .. } = &team;
-    ana.ok(&["--offline", "member", "edit", "Cleo", "--role", "facilitator"]);
-    send_bundle(ana, cleo);
     submit_answer(ben, "2");
     send_bundle(ben, ana);
     submit_answer(ben, "4");
@@ -233,10 +235,8 @@ fn after_two_concurrent_endings_the_answers_known_to_either_count() {
 
 #[test]
 fn a_signed_result_is_not_changed_by_answers_that_the_signer_had_not_received() {
-    let team = Team::new(&["--blind"]);
+    let team = team_with_facilitator(&["--blind"]);
     let Team { ana, ben, cleo, .. } = &team;
-    ana.ok(&["--offline", "member", "edit", "Cleo", "--role", "facilitator"]);
-    send_bundle(ana, cleo);
     submit_answer(ana, "5");
     submit_answer(ben, "2");
     send_bundle(ben, cleo);
@@ -254,10 +254,8 @@ fn a_signed_result_is_not_changed_by_answers_that_the_signer_had_not_received() 
 
 #[test]
 fn an_import_reports_a_changed_result_and_the_signatures_under_the_earlier_one() {
-    let team = Team::new(&[]);
+    let team = team_with_facilitator(&[]);
     let Team { ana, ben, cleo, .. } = &team;
-    ana.ok(&["--offline", "member", "edit", "Cleo", "--role", "facilitator"]);
-    send_bundle(ana, cleo);
     submit_answer(ben, "2");
     send_bundle(ben, ana);
     submit_answer(ben, "4");

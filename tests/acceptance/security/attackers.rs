@@ -8,7 +8,6 @@ mod mallory;
 use std::time::Duration;
 
 use muster_base::ids::{EnvelopeId, ReviewId, WorkspaceId};
-use muster_core::text::advice::english_refusal;
 use muster_model::{
     content::edit::Edit,
     control::op::{Role, Secrecy},
@@ -29,7 +28,7 @@ use muster_sync::{
     },
     node::{
         self, NodeHandle, clock,
-        command::{BundleImportMode, ExportedFile, ImportedBundle, NodeOptions},
+        command::{BundleImportMode, ExportedFile, ImportedBundle},
         state::{NodeEvent, NodeState},
     },
     replica::JoinAnswer,
@@ -38,6 +37,7 @@ use muster_sync::{
         net::{IncomingConnection, NetworkEndpoint},
     },
 };
+use muster_window_tests::loopback_options;
 use muster_world::{
     World,
     insider::{Attack, AttackTarget, FORGED, Insider},
@@ -59,14 +59,7 @@ pub(crate) struct TestNode {
 
 impl TestNode {
     pub(crate) async fn start(temp_dir: &TempDir, name: &str) -> Self {
-        let data_dir = temp_dir.path().join(name);
-        let options = NodeOptions {
-            data_dir,
-            mode: Some(NetworkMode::Loopback),
-            network: true,
-            describe_refusal: english_refusal,
-        };
-        let node = node::start_node(options).await.unwrap();
+        let node = node::start_node(loopback_options(&temp_dir.path().join(name))).await.unwrap();
         let events = node.subscribe_events();
         Self { node, events }
     }

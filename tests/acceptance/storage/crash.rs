@@ -9,11 +9,8 @@ use std::{
 };
 
 use muster_base::ids::NodeId;
-use muster_core::text::advice::english_refusal;
-use muster_sync::{
-    format::address::NetworkMode,
-    node::{self, command::NodeOptions},
-};
+use muster_sync::node;
+use muster_window_tests::offline_options;
 use muster_world::{rng::SeededRng, run_in_parallel};
 use serde_json::json;
 
@@ -52,13 +49,7 @@ fn answer_until_killed(device: &Device, first: u64, count: u64, rng: &mut Seeded
 fn saved_numbers(device: &Device) -> BTreeSet<u64> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {
-        let options = NodeOptions {
-            data_dir: device.dir.clone(),
-            mode: Some(NetworkMode::Off),
-            network: false,
-            describe_refusal: english_refusal,
-        };
-        let node = node::start_node(options).await.unwrap();
+        let node = node::start_node(offline_options(&device.dir)).await.unwrap();
         let node_state = node.watch_state().borrow().clone();
         let snapshot = &node_state.workspaces.values().next().unwrap().workspace;
         let review = snapshot.current_review().unwrap();

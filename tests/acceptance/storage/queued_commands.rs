@@ -1,12 +1,9 @@
 //! Commands that reach the node without waiting for each other.
 
-use muster_core::text::advice::english_refusal;
 use muster_model::{content::edit::Edit, intent::Changeset, snapshot::Workspace};
 use muster_scoring::answer::{Answer, AnswerValue};
-use muster_sync::{
-    format::address::NetworkMode,
-    node::{self, command::NodeOptions},
-};
+use muster_sync::node;
+use muster_window_tests::offline_options;
 
 use crate::support::devices::{Device, Team};
 
@@ -23,12 +20,7 @@ enum Shutdown {
 fn run_without_waiting(device: &Device, shutdown: Shutdown) -> Workspace {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {
-        let options = || NodeOptions {
-            data_dir: device.dir.clone(),
-            mode: Some(NetworkMode::Off),
-            network: false,
-            describe_refusal: english_refusal,
-        };
+        let options = || offline_options(&device.dir);
         let node = node::start_node(options()).await.unwrap();
         let snapshot =
             node.watch_state().borrow().workspaces.values().next().unwrap().workspace.clone();

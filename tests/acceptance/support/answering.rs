@@ -10,13 +10,10 @@ use std::{
 };
 
 use muster_base::ids::{NodeId, OptionId, WorkspaceId};
-use muster_core::text::advice::english_refusal;
 use muster_model::{content::edit::Edit, intent::Changeset};
 use muster_scoring::answer::{Answer, AnswerValue};
-use muster_sync::{
-    format::address::NetworkMode,
-    node::{self, command::NodeOptions},
-};
+use muster_sync::node;
+use muster_window_tests::offline_options;
 
 /// Variable with `FIRST DATA_DIR`, which turns a run of the tests into such a device.
 const ORDER: &str = "MUSTER_ANSWER_UNTIL_KILLED";
@@ -41,13 +38,7 @@ pub(crate) fn obey_order() {
 }
 
 async fn answer_repeatedly(data_dir: PathBuf, first: u64) -> Result<(), String> {
-    let options = NodeOptions {
-        data_dir,
-        mode: Some(NetworkMode::Off),
-        network: false,
-        describe_refusal: english_refusal,
-    };
-    let node = node::start_node(options).await.map_err(|err| err.to_string())?;
+    let node = node::start_node(offline_options(&data_dir)).await.map_err(|err| err.to_string())?;
     let node_state = std::sync::Arc::clone(&node.watch_state().borrow());
     let synced_workspace = node_state.workspaces.values().next().ok_or("there is no workspace")?;
     let snapshot = &synced_workspace.workspace;

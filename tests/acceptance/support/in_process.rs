@@ -17,22 +17,17 @@ use muster_model::{
 };
 use muster_sync::node::{
     self, NodeHandle, clock,
-    command::NodeOptions,
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::local_time;
+use muster_window_tests::node_options;
 
 use crate::support::devices::Device;
 
 impl Device {
     /// Opens the data directory for the time of `work`.
     pub(crate) fn with_node<T>(&self, work: impl AsyncFnOnce(&NodeHandle) -> T) -> T {
-        let options = NodeOptions {
-            data_dir: self.dir.clone(),
-            mode: None,
-            network: false,
-            describe_refusal: english_refusal,
-        };
+        let options = node_options(&self.dir);
         tokio::runtime::Runtime::new().unwrap().block_on(async {
             let node = node::start_on_demand(options).unwrap();
             node.load_all().await.unwrap();

@@ -8,7 +8,6 @@
 use std::{fmt::Write as _, path::Path};
 
 use muster_base::ids::{MemberId, NodeId, ReviewId};
-use muster_core::text::advice::english_refusal;
 use muster_model::{
     content::{agreement::Agreement, edit::Edit},
     control::{
@@ -19,13 +18,11 @@ use muster_model::{
     snapshot::Workspace,
 };
 use muster_scoring::answer::{Answer, AnswerValue, judgement::Decision};
-use muster_sync::{
-    format::address::NetworkMode,
-    node::{
-        self, NodeHandle,
-        command::{BundleImportMode, ExportedFile, NodeOptions},
-    },
+use muster_sync::node::{
+    self, NodeHandle,
+    command::{BundleImportMode, ExportedFile},
 };
+use muster_window_tests::offline_options;
 use muster_world::{rng::SeededRng, run_in_parallel};
 use tempfile::TempDir;
 
@@ -63,14 +60,7 @@ struct NodeDevice {
 
 impl NodeDevice {
     async fn open(folder: &Path, name: &'static str) -> Self {
-        let data_dir = folder.join(name);
-        let options = NodeOptions {
-            data_dir,
-            mode: Some(NetworkMode::Off),
-            network: false,
-            describe_refusal: english_refusal,
-        };
-        Self { name, node: node::start_node(options).await.unwrap() }
+        Self { name, node: node::start_node(offline_options(&folder.join(name))).await.unwrap() }
     }
 
     fn snapshot(&self) -> Workspace {
