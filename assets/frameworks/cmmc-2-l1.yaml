@@ -1,20 +1,22 @@
-# CMMC 2.0 Level 1: 15 requirements, counted as 17 practices. Identifiers and family names come from the sources named
-# below. All other texts are original.
+# CMMC 2.0 Level 1: the 15 requirements of 32 CFR 170. Identifiers and family names come from the sources named below.
+# All other texts are original.
+#
+# The id of a question is the number of its counterpart in NIST SP 800-171 revision 2. Requirement (ix) has three.
 muster_pack: 1
 id: cmmc-2-l1
-version: "1"
+version: "2"
 title: {en: "CMMC 2.0 Level 1"}
 purpose:
-  en: "For suppliers of the US Department of Defense that handle federal contract information (FCI): information created or received under a government contract and not meant for the public. The assessment covers the 15 basic safeguarding requirements of FAR 52.204-21 with one question for each of the 17 practices. All practices must be met; there is no score, no partial credit and no plan of action. Allow one to two hours. The result prepares the yearly self-assessment, which a senior official affirms."
+  en: "For suppliers of the US Department of Defense that handle federal contract information (FCI): information created or received under a government contract and not meant for the public. The assessment has one question for each of the 15 basic safeguarding requirements of FAR 52.204-21. All requirements must be met; there is no score, no partial credit and no plan of action. Allow one to two hours. The result prepares the yearly self-assessment, which a senior official affirms."
 publisher: "Muster"
 licence: "MIT OR Apache-2.0"
 copyright: "The Muster authors"
-source: "Questions, guidance and advice are original. Requirements: FAR 52.204-21 (b)(1)(i) to (xv), cited in the guidance of each question, as adopted by 32 CFR 170.14(c)(2). Practice identifiers: CMMC 2.0 with the numbers of NIST SP 800-171 revision 2. Rules: 32 CFR 170.15, 170.21(a)(1) and 170.24(c)(1)."
+source: "Questions, guidance and advice are original. Requirements: FAR 52.204-21 (b)(1)(i) to (xv), cited in the guidance of each question, as adopted by 32 CFR 170.14(c)(2). Identifiers, and their counterparts in NIST SP 800-171 revision 2: 32 CFR 170.15(c)(1). Rules: 32 CFR 170.15, 170.21(a)(1) and 170.24(c)(1)."
 languages: [en]
 
 headline:
   text:
-    en: "{met} of {applicable} CMMC Level 1 practices are met"
+    en: "{met} of {applicable} CMMC Level 1 requirements are met"
 
 scales:
   requirement:
@@ -44,7 +46,7 @@ measures:
     na: exclude
     times: "100"
   - id: practices-met
-    title: {en: "Practices met"}
+    title: {en: "Requirements met"}
     at: root
     of: items
     op: count
@@ -62,10 +64,10 @@ ladders:
     rungs:
       - id: not-met
         name: {en: "Not met"}
-        text: {en: "At least one practice isn't met. Level 1 doesn't allow a plan of action, so every practice must be met before the result is affirmed."}
+        text: {en: "At least one requirement isn't met. Level 1 doesn't allow a plan of action, so every requirement must be met before the result is affirmed."}
       - id: met
         name: {en: "Level 1 met"}
-        text: {en: "Every practice is met or not applicable. A senior official affirms the result in the Supplier Performance Risk System (SPRS) every year."}
+        text: {en: "Every requirement is met or not applicable. A senior official affirms the result in the Supplier Performance Risk System (SPRS) every year."}
         require:
           - all_met: {}
   - id: family
@@ -77,10 +79,10 @@ ladders:
     rungs:
       - id: open
         name: {en: "Open"}
-        text: {en: "At least one practice in this family isn't met."}
+        text: {en: "At least one requirement in this family isn't met."}
       - id: met
         name: {en: "Met"}
-        text: {en: "Every practice in this family is met or not applicable."}
+        text: {en: "Every requirement in this family is met or not applicable."}
         require:
           - all_met: {}
 
@@ -94,15 +96,19 @@ mappings:
   - {node: "3.5.2", framework: cmmc-2-l2, other: "3.5.2", relation: equal}
   - {node: "3.8.3", framework: cmmc-2-l2, other: "3.8.3", relation: equal}
   - {node: "3.10.1", framework: cmmc-2-l2, other: "3.10.1", relation: equal}
-  - {node: "3.10.3", framework: cmmc-2-l2, other: "3.10.3", relation: equal}
-  - {node: "3.10.4", framework: cmmc-2-l2, other: "3.10.4", relation: equal}
-  - {node: "3.10.5", framework: cmmc-2-l2, other: "3.10.5", relation: equal}
+  - {node: b.1.ix, framework: cmmc-2-l2, other: "3.10.3", relation: superset}
+  - {node: b.1.ix, framework: cmmc-2-l2, other: "3.10.4", relation: superset}
+  - {node: b.1.ix, framework: cmmc-2-l2, other: "3.10.5", relation: superset}
   - {node: "3.13.1", framework: cmmc-2-l2, other: "3.13.1", relation: equal}
   - {node: "3.13.5", framework: cmmc-2-l2, other: "3.13.5", relation: equal}
   - {node: "3.14.1", framework: cmmc-2-l2, other: "3.14.1", relation: equal}
   - {node: "3.14.2", framework: cmmc-2-l2, other: "3.14.2", relation: equal}
   - {node: "3.14.4", framework: cmmc-2-l2, other: "3.14.4", relation: equal}
   - {node: "3.14.5", framework: cmmc-2-l2, other: "3.14.5", relation: equal}
+  # Edition 1 has three questions for this requirement.
+  - {node: b.1.ix, framework: cmmc-2-l1, other: "3.10.3", relation: superset}
+  - {node: b.1.ix, framework: cmmc-2-l1, other: "3.10.4", relation: superset}
+  - {node: b.1.ix, framework: cmmc-2-l1, other: "3.10.5", relation: superset}
 
 nodes:
   - id: AC
@@ -113,7 +119,7 @@ nodes:
     children:
       - id: "3.1.1"
         kind: question
-        ref: AC.L1-3.1.1
+        ref: AC.L1-b.1.i
         assessable: true
         essential: true
         scale: requirement
@@ -129,7 +135,7 @@ nodes:
           not-met: {en: "List all people, applications and devices that may use these systems, and block all others. Name a person who approves new ones."}
       - id: "3.1.2"
         kind: question
-        ref: AC.L1-3.1.2
+        ref: AC.L1-b.1.ii
         assessable: true
         scale: requirement
         na_needs: reason
@@ -142,7 +148,7 @@ nodes:
           not-met: {en: "Give people access rights according to their job, remove administrator rights that no one can explain, and review all rights twice a year."}
       - id: "3.1.20"
         kind: question
-        ref: AC.L1-3.1.20
+        ref: AC.L1-b.1.iii
         assessable: true
         scale: requirement
         na_needs: reason
@@ -155,7 +161,7 @@ nodes:
           not-met: {en: "List the private devices, online services and partners' networks in use, approve trustworthy ones in writing, and block or forbid the rest."}
       - id: "3.1.22"
         kind: question
-        ref: AC.L1-3.1.22
+        ref: AC.L1-b.1.iv
         assessable: true
         scale: requirement
         na_needs: reason
@@ -174,7 +180,7 @@ nodes:
     children:
       - id: "3.5.1"
         kind: question
-        ref: IA.L1-3.5.1
+        ref: IA.L1-b.1.v
         assessable: true
         scale: requirement
         na_needs: reason
@@ -187,7 +193,7 @@ nodes:
           not-met: {en: "Replace shared accounts with personal ones. Give every device and application an account of its own, with a responsible person."}
       - id: "3.5.2"
         kind: question
-        ref: IA.L1-3.5.2
+        ref: IA.L1-b.1.vi
         assessable: true
         essential: true
         scale: requirement
@@ -207,7 +213,7 @@ nodes:
     children:
       - id: "3.8.3"
         kind: question
-        ref: MP.L1-3.8.3
+        ref: MP.L1-b.1.vii
         assessable: true
         scale: requirement
         na_needs: reason
@@ -226,7 +232,7 @@ nodes:
     children:
       - id: "3.10.1"
         kind: question
-        ref: PE.L1-3.10.1
+        ref: PE.L1-b.1.viii
         assessable: true
         scale: requirement
         na_needs: reason
@@ -237,45 +243,19 @@ nodes:
         anchors: *requirement
         recommendation:
           not-met: {en: "List who may enter which room, lock rooms that need protection, and collect keys that are no longer needed."}
-      - id: "3.10.3"
+      - id: b.1.ix
         kind: question
-        ref: PE.L1-3.10.3
+        ref: PE.L1-b.1.ix
         assessable: true
         scale: requirement
         na_needs: reason
         tags: [b.1.ix]
-        title: {en: "Visitor escorts"}
-        text: {en: "Are visitors accompanied all the time?"}
-        guidance: {en: "Ask reception about the last three visitors and who was with them. Technicians and cleaners count as visitors, too. Source: FAR 52.204-21 (b)(1)(ix)."}
+        title: {en: "Visitors, entry logs and keys"}
+        text: {en: "Do you escort and supervise visitors, record who enters the rooms with your equipment, and keep track of every key, badge and door code?"}
+        guidance: {en: "All three parts must be met. Ask who was with the last three visitors, including technicians and cleaners. Ask who entered yesterday; a complete list on paper is enough. Compare the keys and badges with their list, and ask when the door code was last changed. Source: FAR 52.204-21 (b)(1)(ix)."}
         anchors: *requirement
         recommendation:
-          not-met: {en: "Have every visitor sign in, wear a badge and stay with the person they are visiting."}
-      - id: "3.10.4"
-        kind: question
-        ref: PE.L1-3.10.4
-        assessable: true
-        scale: requirement
-        na_needs: reason
-        tags: [b.1.ix]
-        title: {en: "Entry logs for protected rooms"}
-        text: {en: "Can you show who entered the rooms with computers and other equipment, and when?"}
-        guidance: {en: "Ask who was there yesterday. A badge system or a list on paper is enough if it is complete and kept. Source: FAR 52.204-21 (b)(1)(ix)."}
-        anchors: *requirement
-        recommendation:
-          not-met: {en: "Start a list of who enters, or have electronic locks record it, and decide how long the records are kept."}
-      - id: "3.10.5"
-        kind: question
-        ref: PE.L1-3.10.5
-        assessable: true
-        scale: requirement
-        na_needs: reason
-        tags: [b.1.ix]
-        title: {en: "Control of keys and badges"}
-        text: {en: "Do you know who has which key, badge and door code?"}
-        guidance: {en: "Compare the keys with the list. Ask when the door code was last changed, and who knows it. The code must be changed when a person who knows it leaves. Source: FAR 52.204-21 (b)(1)(ix)."}
-        anchors: *requirement
-        recommendation:
-          not-met: {en: "List who has which key, badge and code, and change a code when a person who knows it leaves."}
+          not-met: {en: "Have every visitor sign in and stay with their host, record who enters protected rooms, and list who has which key, badge and door code."}
   - id: SC
     kind: dimension
     ref: SC
@@ -284,7 +264,7 @@ nodes:
     children:
       - id: "3.13.1"
         kind: question
-        ref: SC.L1-3.13.1
+        ref: SC.L1-b.1.x
         assessable: true
         essential: true
         scale: requirement
@@ -298,7 +278,7 @@ nodes:
           not-met: {en: "Install a firewall at every internet connection, permit only what is needed, and have its records read regularly."}
       - id: "3.13.5"
         kind: question
-        ref: SC.L1-3.13.5
+        ref: SC.L1-b.1.xi
         assessable: true
         scale: requirement
         na_needs: reason
@@ -317,7 +297,7 @@ nodes:
     children:
       - id: "3.14.1"
         kind: question
-        ref: SI.L1-3.14.1
+        ref: SI.L1-b.1.xii
         assessable: true
         essential: true
         scale: requirement
@@ -331,7 +311,7 @@ nodes:
           not-met: {en: "Set deadlines, shorter ones for serious flaws, switch on automatic updates, and go through overdue ones every week."}
       - id: "3.14.2"
         kind: question
-        ref: SI.L1-3.14.2
+        ref: SI.L1-b.1.xiii
         assessable: true
         essential: true
         scale: requirement
@@ -345,7 +325,7 @@ nodes:
           not-met: {en: "Install virus protection on every device and for your email, and check every week whether any device lacks it."}
       - id: "3.14.4"
         kind: question
-        ref: SI.L1-3.14.4
+        ref: SI.L1-b.1.xiv
         assessable: true
         scale: requirement
         na_needs: reason
@@ -358,7 +338,7 @@ nodes:
           not-met: {en: "Switch on automatic updates, and have an alarm raised for devices that fall behind."}
       - id: "3.14.5"
         kind: question
-        ref: SI.L1-3.14.5
+        ref: SI.L1-b.1.xv
         assessable: true
         scale: requirement
         na_needs: reason

@@ -74,6 +74,29 @@ fn the_user_says_which_numbers_mean_implemented_and_sees_the_headline_first() {
 }
 
 #[test]
+fn cmmc_level_1_has_the_15_identifiers_of_32_cfr_170() {
+    let (_folder, ana) = start_review("cmmc-2-l1");
+    let mut text = "Requirement,Status\nPE.L1-b.1.ix,NOT MET\n".to_owned();
+    for (family, numbers) in [
+        ("AC", "i ii iii iv"),
+        ("IA", "v vi"),
+        ("MP", "vii"),
+        ("PE", "viii"),
+        ("SC", "x xi"),
+        ("SI", "xii xiii xiv xv"),
+    ] {
+        for number in numbers.split(' ') {
+            writeln!(text, "{family}.L1-b.1.{number},MET").unwrap();
+        }
+    }
+    let imported = ana.ok(&["import", &write(&ana, "level-1.csv", text), "--yes"]);
+    assert!(imported.contains("15 rows, 15 questions recognised"), "{imported}");
+    let result = ana.json(&["result"]);
+    assert_eq!(result["brief"]["headline"], "14 of 15 CMMC Level 1 requirements are met");
+    assert_eq!(result["tier"], "Not met");
+}
+
+#[test]
 fn the_export_of_a_form_gives_its_headings_as_questions_and_never_its_people() {
     let (_folder, ana) = start_review(FRAMEWORK);
     let table = write(

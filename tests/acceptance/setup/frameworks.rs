@@ -135,7 +135,7 @@ fn every_shipped_framework_can_be_assessed_and_explained() {
         c2m2-2: - · 324 of 356 · 10 gates, 31 questions
         cisa-secure-by-design: - · 26 of 28 · 1 gates, 4 questions
         cmm-staged: 1 Initial · 55 of 60 · 1 gates, 14 questions
-        cmmc-2-l1: - · 16 of 17 · 1 gates, 1 questions
+        cmmc-2-l1: - · 14 of 15 · 1 gates, 1 questions
         cmmc-2-l2: - · 100 of 110 · 1 gates, 7 questions
         cncf-cloud-native: Initial · 45 of 49 · 1 gates, 13 questions
         five-dimensions: Strategic · 42 of 46 · 1 gates, 3 questions

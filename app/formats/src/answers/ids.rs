@@ -12,7 +12,11 @@ use super::{has_word, words};
 use crate::table::{TableRow, vocabulary::WORDS};
 
 /// Pairs of an id that a later edition withdrew and its closest successor.
-const EARLIER_IDS: &str = concat!(include_str!("csf-1.1.txt"), include_str!("iso-27001-2013.txt"));
+const EARLIER_IDS: &str = concat!(
+    include_str!("csf-1.1.txt"),
+    include_str!("iso-27001-2013.txt"),
+    include_str!("cmmc-2021.txt")
+);
 /// Lines with an id and more words for its subject.
 const KEYWORDS: &str = include_str!("iso-27001-keywords.txt");
 /// Longest id, or text of a question without one, in bytes.

@@ -445,6 +445,15 @@ fn a_requirement_is_met_only_if_all_its_objectives_are() {
 }
 
 #[test]
+fn cmmc_identifiers_of_2021_are_only_proposed_and_the_lowest_part_counts() {
+    let text = "Ref,Status\nAC.L1-3.1.1,MET\nPE.L1-3.10.3,MET\nPE.L1-3.10.4,NOT MET\n";
+    assert_eq!(describe(&read("cmmc-2-l1", text)), "EarlierId[2, 3, 4]");
+    let taken =
+        read_with("cmmc-2-l1", text.as_bytes(), |it| it.taken = [SkipReason::EarlierId].into());
+    assert_eq!(describe(&taken), "3.1.1=met b.1.ix=not-met Repeated[3]");
+}
+
+#[test]
 fn an_id_that_was_stored_as_a_number_gets_its_zero_back() {
     let text = "Ref,Status\n5.1,Implemented\n5.9,Implemented\n5.1,Not implemented\n";
     assert_eq!(

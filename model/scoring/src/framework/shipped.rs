@@ -55,7 +55,7 @@ static PACKS: [ShippedPack; 13] = [
 ];
 
 /// Hashes of the editions of earlier releases. Their teams move on from them.
-const EARLIER_EDITIONS: [&str; 4] = [
+const EARLIER_EDITIONS: [&str; 5] = [
     // five-dimensions 1.1 and 1.2
     "8c6385a410d0c7afc72f0923114ae00025e6979328385b97b3b2850a08039024",
     "8fc3a90a7195f383fd44eab0c8776b2c9527bc9ff7b7a8b3567a4a2d12957465",
@@ -63,13 +63,18 @@ const EARLIER_EDITIONS: [&str; 4] = [
     "e6c5ddad00fb520738e7e23e7ac90d6f592aba71a09b0e49ee73362d940937f3",
     // nist-csf-2.0 1.1
     "c6a45d1a3e578abf75bee0413cd1e57ea8af4e517d09d1b80670aa51da713a7b",
+    // cmmc-2-l1 1
+    "435bd9d060690c6f455dca22c7d31def14c603c9b0a286cb3657ebb1be0b4eb0",
 ];
 
 /// The questions that only an earlier edition has: the framework, then the id and the reference.
-const RETIRED_QUESTIONS: [(&str, [&str; 2]); 3] = [
+const RETIRED_QUESTIONS: [(&str, [&str; 2]); 6] = [
     ("five-dimensions", ["processes.caught-out", "P11"]),
     ("five-dimensions", ["technology.one-wish", "T11"]),
     ("five-dimensions", ["measurement.blind-spot", "M9"]),
+    ("cmmc-2-l1", ["3.10.3", "PE.L1-3.10.3"]),
+    ("cmmc-2-l1", ["3.10.4", "PE.L1-3.10.4"]),
+    ("cmmc-2-l1", ["3.10.5", "PE.L1-3.10.5"]),
 ];
 
 impl ShippedPack {
@@ -118,8 +123,13 @@ mod tests {
 
     #[test]
     fn only_the_editions_of_earlier_releases_count_as_earlier() {
-        let earlier = include_bytes!("../../../../tests/golden/five-dimensions-1.1.yaml");
-        assert!(Framework::parse(earlier, "earlier.yaml").unwrap().is_earlier_edition());
+        for earlier in [
+            include_str!("../../../../tests/golden/five-dimensions-1.1.yaml"),
+            include_str!("../../../../tests/golden/cmmc-2-l1-1.yaml"),
+        ] {
+            let earlier = Framework::parse(earlier.as_bytes(), "earlier.yaml").unwrap();
+            assert!(earlier.is_earlier_edition(), "{}", earlier.pack().id);
+        }
         assert!(shipped_frameworks().iter().all(|it| !it.is_earlier_edition()));
     }
 }

@@ -125,7 +125,7 @@ const EXPECTED: Expect = expect![[r"
           nothing: - (partial to adaptive); 6 × - (partial to adaptive)
         cmmc-2-l1
           lowest: not-met, 0; 6 × open
-          highest: met, 17; 6 × met
+          highest: met, 15; 6 × met
           not applicable where it may be, else highest: -; 6 × met
           one highest: -, 1 (not-met to met); 6 × - (open to met)
           nothing: -, 0 (not-met to met); 6 × - (open to met)

@@ -53,7 +53,10 @@ impl Area {
     /// it.
     pub fn nodes(self, framework: &Framework) -> BTreeSet<NodeId> {
         let list = LISTS.get(framework.pack().id.as_str()).and_then(|it| it.get(&self));
-        list.into_iter().flat_map(|it| it.split(' ')).filter_map(|it| it.parse().ok()).collect()
+        let listed = list.into_iter().flat_map(|it| it.split(' '));
+        let ids = listed.filter_map(|it| it.parse::<NodeId>().ok());
+        // The lists serve every edition, and an earlier one lacks some nodes.
+        ids.filter(|it| framework.node(it).is_some()).collect()
     }
 }
 
