@@ -1,37 +1,44 @@
-# ISO/IEC 27001:2022, Statement of Applicability: the 93 controls of Annex A in four themes. Control numbers and theme
-# names come from the standard. Titles, questions and guidance are our own wording; the official wording can be attached
-# by import.
+# ISO/IEC 27001:2022 with its amendment of 2024: 25 requirements of clauses 4 to 10, and the 93 controls of Annex A in
+# four themes. Numbers and theme names come from the standard. Titles, questions and guidance are our own wording; the
+# official wording of the controls can be attached by import.
 #
-# Each control has two pieces of advice: the first step while nothing is in place, and the next step once it is partly
+# Clauses and controls share numbers, so clause 5.1 has the reference Cl.5.1, and the control A.5.1.
+#
+# Each question has two pieces of advice: the first step while nothing is in place, and the next step once it is partly
 # implemented. Both name the evidence that an auditor asks for, and fit the title of an action (200 characters).
 muster_pack: 1
 id: iso-27001-2022
-version: "1"
-title: {en: "ISO/IEC 27001:2022, Statement of Applicability"}
+version: "2"
+title: {en: "ISO/IEC 27001:2022"}
 purpose:
-  en: "Keeps the Statement of Applicability: whether each of the 93 controls in Annex A applies, and how far it is implemented. A control that doesn't apply needs a reason; without one it counts as open. The questions can be answered without a copy of the standard, and owners of the standard can attach its wording by import. Plan one to two minutes per control, about two and a half hours in all, and share the work by theme. The result is the percentage of applicable controls that are implemented. It is not a certificate and doesn't cover clauses 4 to 10 of the standard."
+  en: "Shows readiness for a certification audit, and keeps the Statement of Applicability. 25 questions cover the management system of clauses 4 to 10, and none can be excluded. The others ask whether each of the 93 controls in Annex A applies, and how far it is implemented. A control that doesn't apply needs a reason; without one it counts as open. The questions can be answered without a copy of the standard, and owners of the standard can attach the wording of its controls by import. Plan one to two minutes per question, about three hours in all, and share the work by theme. Clauses and controls are scored separately. The result is not a certificate."
 publisher: "Muster"
 licence: "MIT OR Apache-2.0"
 copyright: "The Muster authors"
-source: "Control numbers, their subjects and the four themes: ISO/IEC 27001:2022, Annex A. The text of the standard is protected by copyright and is not part of this pack. Titles, questions, guidance, advice and thresholds are our own."
+source: "Numbers and subjects of clauses and controls, and the four themes: ISO/IEC 27001:2022, clauses 4 to 10 and Annex A, with Amendment 1:2024 on climate change. The text of the standard is protected by copyright and is not part of this pack. Titles, questions, guidance, advice and thresholds are our own."
 languages: [en]
 
 headline:
   text:
-    en: "{score} % of the applicable controls are implemented"
+    en: "{score} % of the applicable controls are implemented, and the status is “{tier}”"
   note:
-    en: "This covers the controls of Annex A, not the management system of clauses 4 to 10."
+    en: "The percentage covers Annex A. Certification also needs the management system of clauses 4 to 10, which has its own score."
 statement_of_applicability: true
 
 scales:
   implementation:
     na: allow
     range: ["0", "3"]
-    options:
+    options: &levels
       - {id: not-implemented, label: {en: "Not implemented"}, value: "0", met: false, credit: "0"}
       - {id: planned, label: {en: "Planned"}, value: "1", met: false, credit: "0"}
       - {id: partly, label: {en: "Partly implemented"}, value: "2", met: false, credit: "0.5"}
       - {id: implemented, label: {en: "Implemented"}, value: "3", met: true, credit: "1"}
+  # An organisation that claims conformity can't exclude a clause.
+  mandatory:
+    na: deny
+    range: ["0", "3"]
+    options: *levels
 
 respondents:
   combine: median
@@ -62,51 +69,62 @@ measures:
     blank: worst
     na: exclude
   - id: percent
-    title: {en: "Percent implemented"}
+    title: {en: "Percent of Annex A implemented"}
     at: root
     of: items
+    where: {not_tag: clause}
     op: share
     count: met
     times: "100"
     blank: worst
     na: exclude
   - id: progress
-    title: {en: "Progress in percent (partly implemented counts half)"}
+    title: {en: "Annex A progress in percent (partly implemented counts half)"}
     at: root
     of: items
+    where: {not_tag: clause}
     op: share
     count: credit
     times: "100"
     blank: worst
     na: exclude
-
-ladders:
-  # The steps and their thresholds are our own; the standard has none.
-  - id: statement
-    title: {en: "Status of the statement"}
+  # A count, because a share would overlook clauses that an imported table marks as out of scope.
+  - id: clauses-met
+    title: {en: "Count of implemented clauses"}
     at: root
-    mode: cumulative
-    na: exclude
-    rungs:
-      - id: draft
-        name: {en: "Draft"}
-        text: {en: "Some controls have not been assessed yet."}
-      - id: complete
-        name: {en: "Assessed"}
-        text: {en: "Every control is assessed. It has a status, or a recorded reason why it doesn't apply."}
-        require:
-          - answered: {share: "1"}
-      - id: largely-implemented
-        name: {en: "Largely implemented"}
-        text: {en: "At least 80 percent of applicable controls are implemented, and at least half in every theme."}
-        require:
-          - share_met: {min: "0.8"}
-          - each: {measure: theme-percent, min: "50"}
-      - id: implemented
-        name: {en: "Implemented"}
-        text: {en: "Every applicable control is implemented."}
-        require:
-          - all_met: {}
+    of: items
+    where: {tag: clause}
+    op: count
+    count: met
+    blank: worst
+  # The clauses have no score until one is answered, so that an assessment of Annex A alone doesn't show 0 percent.
+  - id: system-percent
+    title: {en: "Percent of clauses 4 to 10 implemented"}
+    at: system
+    of: items
+    op: share
+    count: met
+    times: "100"
+    blank: worst_once_begun
+  - id: system-progress
+    title: {en: "Progress of clauses 4 to 10 in percent (partly implemented counts half)"}
+    at: system
+    of: items
+    op: share
+    count: credit
+    times: "100"
+    blank: worst_once_begun
+  - id: section-percent
+    title: {en: "Percent of the clause implemented"}
+    at: section
+    of: items
+    op: share
+    count: met
+    times: "100"
+    blank: worst_once_begun
+
+# The steps and their thresholds are our own; the standard has none.
+ladders:
   - id: theme-state
     title: {en: "Status of the theme"}
     at: theme
@@ -126,18 +144,482 @@ ladders:
         text: {en: "Every applicable control in this theme is implemented."}
         require:
           - all_met: {}
+  - id: system-state
+    title: {en: "Status of the management system"}
+    at: system
+    mode: cumulative
+    rungs:
+      - id: draft
+        name: {en: "Draft"}
+        text: {en: "Some requirements of clauses 4 to 10 have not been assessed yet."}
+      - id: complete
+        name: {en: "Assessed"}
+        text: {en: "Every requirement of clauses 4 to 10 is assessed."}
+        require:
+          - answered: {share: "1"}
+      - id: nothing-open
+        name: {en: "Implemented"}
+        text: {en: "Every requirement of clauses 4 to 10 is implemented."}
+        require:
+          - all_met: {}
+  # Only the last step depends on the clauses, so that a team that has assessed Annex A alone keeps its status.
+  - id: statement
+    title: {en: "Status"}
+    at: root
+    mode: cumulative
+    empty: fail
+    rungs:
+      - id: draft
+        name: {en: "Draft"}
+        text: {en: "Some controls have not been assessed yet."}
+      - id: complete
+        name: {en: "Annex A assessed"}
+        text: {en: "Every control is assessed. It has a status, or a recorded reason why it doesn't apply."}
+        require:
+          - each_ladder: {ladder: theme-state, min: complete}
+      - id: largely-implemented
+        name: {en: "Annex A largely implemented"}
+        text: {en: "At least 80 percent of applicable controls are implemented, and at least half in every theme."}
+        require:
+          - {measure: percent, min: "80"}
+          - each: {measure: theme-percent, min: "50"}
+      - id: implemented
+        name: {en: "Annex A implemented"}
+        text: {en: "Every applicable control is implemented. Some requirements of clauses 4 to 10 are open or have not been assessed."}
+        require:
+          - {measure: percent, min: "100"}
+      - id: ready
+        name: {en: "Ready for audit"}
+        text: {en: "Every requirement of clauses 4 to 10 and every applicable control is implemented. Only a certification body can confirm that."}
+        require:
+          - {measure: clauses-met, min: "25"}
 
 cadence:
   - nodes: [A.5.1, A.6.1, A.7.1, A.8.1]
     every_days: 365
     text: {en: "Review the statement theme by theme, and confirm or update each control"}
+  - nodes: [clause-8.2]
+    every_days: 365
+    text: {en: "Repeat the risk assessment, and update the treatment plan"}
+  - nodes: [clause-9.2]
+    every_days: 365
+    text: {en: "Carry out the internal audit"}
+  - nodes: [clause-9.3]
+    every_days: 365
+    text: {en: "Hold the management review"}
 
 nodes:
+  - id: management-system
+    kind: system
+    ref: ISMS
+    text: {en: "Management system"}
+    guidance: {en: "Clauses 4 to 10: how information security is directed, planned, checked and improved. Every requirement applies. Involve top management and the person responsible for information security."}
+    children:
+      - id: clause-4
+        kind: section
+        ref: Cl.4
+        text: {en: "Context and scope"}
+        guidance: {en: "Clause 4: what the management system has to deal with, and where it applies."}
+        children:
+          - id: clause-4.1
+            kind: clause
+            ref: Cl.4.1
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Business context and climate change"}
+            text: {en: "Have you worked out which circumstances inside and outside the organisation affect its information security, and whether climate change is one of them?"}
+            guidance: {en: "Examples of this context are new laws, growth and dependence on one provider. Since the amendment of 2024, you must decide whether climate change matters, for example through floods or heat. The answer may be no. Ask how this understanding was reached."}
+            anchors: &clause-status
+              not-implemented: {en: "We don't do this. It may have been discussed, but no one has been asked to do it by a certain date."}
+              planned: {en: "An owner and a deadline have been agreed, but nothing is in place yet."}
+              partly: {en: "We do part of this, or do it for only part of the scope. Also choose this if it works but you can't prove it."}
+              implemented: {en: "We do all of this for the whole scope, and can prove it to an auditor."}
+            recommendation:
+              not-implemented: &start-clause-4-1 {en: "Hold a management workshop on what affects security, and decide whether climate change matters. Evidence: the dated list of issues and the decision on climate change."}
+              planned: *start-clause-4-1
+              partly: {en: "Update the list of issues, add the decision on climate change, and check that the risk assessment reflects both. Evidence: the revised list and the related risks."}
+          - id: clause-4.2
+            kind: clause
+            ref: Cl.4.2
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Interested parties and their demands"}
+            text: {en: "Do you know who has a stake in your information security, what they require, and which of their demands you will meet?"}
+            guidance: {en: "Interested parties include customers, regulators, owners and employees. Their needs and expectations may also concern climate change. Take one customer contract and one law, and check your understanding of both against the list."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-4-2 {en: "List the parties with a stake in your security and what each requires, and mark what you will meet. Evidence: the list, with the contracts and laws behind it."}
+              planned: *start-clause-4-2
+              partly: {en: "Compare the list of interested parties with current contracts and laws, including any demands on climate change. Evidence: the updated list and its review date."}
+          - id: clause-4.3
+            kind: clause
+            ref: Cl.4.3
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Scope of the management system"}
+            text: {en: "Is it written down which sites, services and departments the management system covers, and where it ends?"}
+            guidance: {en: "The scope appears on the certificate. Ask how it was determined. It has to follow from the context and the interested parties, and show where the work depends on other organisations or on departments outside the scope."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-4-3 {en: "Write one page on the sites, services and departments that the management system covers. Evidence: the approved scope statement."}
+              planned: *start-clause-4-3
+              partly: {en: "Add the links to suppliers and to excluded departments to the scope, and explain each boundary. Evidence: the revised scope and a diagram of its interfaces."}
+          - id: clause-4.4
+            kind: clause
+            ref: Cl.4.4
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "A working management system"}
+            text: {en: "Is information security run as a set of connected processes that are kept going and improved?"}
+            guidance: {en: "This is the information security management system (ISMS). Follow one risk from its assessment to a control, an audit and a management decision. Documents that no one works with are not enough."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-4-4 {en: "Draw up the recurring security processes, each with an owner, a schedule and its links to the others. Evidence: the process overview and the annual calendar."}
+              planned: *start-clause-4-4
+              partly: {en: "Take the management system through one full cycle, from risk assessment to management review. Evidence: dated records from each process."}
+      - id: clause-5
+        kind: section
+        ref: Cl.5
+        text: {en: "Leadership"}
+        guidance: {en: "Clause 5: what top management has to do itself."}
+        children:
+          - id: clause-5.1
+            kind: clause
+            ref: Cl.5.1
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Commitment of top management"}
+            text: {en: "Does top management visibly lead on information security, fund it and make it part of everyday business?"}
+            guidance: {en: "Auditors interview top management about its leadership. Ask an executive how security supports the strategy, what they last decided about it, and how they back the managers who do the work."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-5-1 {en: "Have top management sponsor the management system, approve its budget and tell staff why it matters. Evidence: the decision in the minutes and the message to staff."}
+              planned: *start-clause-5-1
+              partly: {en: "Make security a standing item in executive meetings and part of business decisions. Evidence: minutes that show decisions and their follow-up."}
+          - id: clause-5.2
+            kind: clause
+            ref: Cl.5.2
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Top-level security policy"}
+            text: {en: "Has top management issued an information security policy that sets the direction, and do employees know it?"}
+            guidance: {en: "The policy has to suit the business, give a basis for objectives, and promise to meet requirements and keep improving. Outside parties get it where appropriate. Rules on single topics belong to control A.5.1."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-5-2 {en: "Have top management issue a policy that states its aims and promises compliance and improvement. Evidence: the approved policy and its announcement."}
+              planned: *start-clause-5-2
+              partly: {en: "Check that the overall policy covers objectives, compliance and improvement, and that staff can find it. Evidence: the current version and interviews with staff."}
+          - id: clause-5.3
+            kind: clause
+            ref: Cl.5.3
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Authority for the management system"}
+            text: {en: "Has top management said who runs the management system, and who reports to it on the results?"}
+            guidance: {en: "Ask who keeps the system in line with the standard, what they may decide, and when they last reported. Check that others in the organisation know these roles and responsibilities. Daily security tasks belong to control A.5.2."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-5-3 {en: "Have top management appoint a person to run the management system and report on its results. Evidence: the appointment and its announcement."}
+              planned: *start-clause-5-3
+              partly: {en: "Record what each role in the management system may decide, and agree a reporting schedule. Evidence: role descriptions and the latest report to top management."}
+      - id: clause-6
+        kind: section
+        ref: Cl.6
+        text: {en: "Planning"}
+        guidance: {en: "Clause 6: how risks are assessed and treated, and which objectives are set."}
+        children:
+          - id: clause-6.1.1
+            kind: clause
+            ref: Cl.6.1.1
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Risks and opportunities for the system"}
+            text: {en: "Have you planned actions for what could make the management system itself fail or work better?"}
+            guidance: {en: "This is about the system in general, such as losing its only expert or joining it with quality management. Ask which risks and opportunities came from the context, how they are addressed, and how you will know that it worked."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-6-1-1 {en: "List what could hinder or help the management system, and plan an action for each main point. Evidence: the list with owners and dates."}
+              planned: *start-clause-6-1-1
+              partly: {en: "Build the actions on the system's risks and opportunities into normal work, and check their effect. Evidence: completed actions and their evaluation."}
+          - id: clause-6.1.2
+            kind: clause
+            ref: Cl.6.1.2
+            assessable: true
+            essential: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Risk assessment method"}
+            text: {en: "Is there a documented method for finding, rating and ranking information security risks, with rules on which ones are acceptable?"}
+            guidance: {en: "It has to cover loss of confidentiality, integrity and availability, rate likelihood and impact, give each risk an owner, and say when an assessment is due. Two people who use it should reach similar results."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-6-1-2 {en: "Write down how risks are found and rated, who owns them, and which level is acceptable. Evidence: the approved method with its criteria."}
+              planned: *start-clause-6-1-2
+              partly: {en: "Have two people rate the same risks, and tighten the criteria where their results differ. Evidence: the revised method and a register with an owner for each risk."}
+          - id: clause-6.1.3
+            kind: clause
+            ref: Cl.6.1.3
+            assessable: true
+            essential: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Risk treatment plan and control selection"}
+            text: {en: "Do your risks lead to chosen controls, a Statement of Applicability, and a treatment plan that the risk owners have approved?"}
+            guidance: {en: "The procedure has to be documented. Chosen controls are compared with Annex A, so that none is overlooked. The statement gives each control's reason and status, and justifies exclusions. Risk owners also accept the risk that remains."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-6-1-3 {en: "Decide how to treat each risk, choose the controls, and compare them with Annex A. Evidence: the procedure, the treatment plan and the Statement of Applicability."}
+              planned: *start-clause-6-1-3
+              partly: {en: "Justify every included and excluded control, and have risk owners approve the plan and the remaining risk. Evidence: the completed statement and dated approvals."}
+          - id: clause-6.2
+            kind: clause
+            ref: Cl.6.2
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Security objectives"}
+            text: {en: "Are there written security objectives, each with a plan for achieving it and a way to tell whether it is reached?"}
+            guidance: {en: "Objectives follow from the policy and the risks, and are measurable where possible. Planning covers the work, resources, owner and deadline. Ask who knows the objectives, and when progress was last checked."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-6-2 {en: "Agree three to five measurable security objectives, each with an owner, resources and a deadline. Evidence: the approved objectives and their plans."}
+              planned: *start-clause-6-2
+              partly: {en: "Track each security objective, tell the teams concerned, and update those that are out of date. Evidence: progress reports and revised objectives."}
+          - id: clause-6.3
+            kind: clause
+            ref: Cl.6.3
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Planned changes to the system"}
+            text: {en: "Are changes to the management system planned before they are made?"}
+            guidance: {en: "Examples are a wider scope, a new risk method or a reorganisation. Take the last one, and ask to see its planning. Changes to IT systems belong to control A.8.32."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-6-3 {en: "Agree how changes to the management system are proposed, weighed and approved. Evidence: the agreed steps and the plan for one change."}
+              planned: *start-clause-6-3
+              partly: {en: "Review recent changes to scope, roles and methods, and plan the follow-up that was missed. Evidence: a change log with effects, owners and approvals."}
+      - id: clause-7
+        kind: section
+        ref: Cl.7
+        text: {en: "Support"}
+        guidance: {en: "Clause 7: the people, knowledge and documents that the management system needs."}
+        children:
+          - id: clause-7.1
+            kind: clause
+            ref: Cl.7.1
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Resources for the system"}
+            text: {en: "Does the management system get the people, time, money and tools that it needs?"}
+            guidance: {en: "Ask how the need was estimated, and compare it with the budget. Audits or reviews that are postponed again and again point to missing resources."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-7-1 {en: "Estimate the time, money and tools that the management system needs, and have them approved. Evidence: the estimate and the budget decision."}
+              planned: *start-clause-7-1
+              partly: {en: "Compare overdue security work with the time and money available, and ask management to close the gap. Evidence: the comparison and the decision."}
+          - id: clause-7.2
+            kind: clause
+            ref: Cl.7.2
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Proven competence"}
+            text: {en: "Can you show that the people whose work affects security have the skills for it?"}
+            guidance: {en: "This includes contractors. Take two roles, and compare the competence that they need with records of training or experience. Ask how a gap was closed, and how you checked the result."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-7-2 {en: "Define the skills that each security role needs, and compare them with those of its holder. Evidence: a skills matrix with certificates or records of experience."}
+              planned: *start-clause-7-2
+              partly: {en: "Close skill gaps by training, mentoring or hiring, and check that each step worked. Evidence: training records and the evaluation."}
+          - id: clause-7.3
+            kind: clause
+            ref: Cl.7.3
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Awareness of policy and duties"}
+            text: {en: "Do employees and contractors know the security policy, their own part in it, and what happens if they ignore it?"}
+            guidance: {en: "Test awareness by asking three people outside IT. They needn't quote the policy, but should say what it means for their work. The training programme belongs to control A.6.3."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-7-3 {en: "Brief employees and contractors on the policy, their part in it and the consequences of ignoring it. Evidence: the briefing and its attendance list."}
+              planned: *start-clause-7-3
+              partly: {en: "Ask a sample of staff what the policy means for their work, and brief again where answers are weak. Evidence: interview notes and repeat briefings."}
+          - id: clause-7.4
+            kind: clause
+            ref: Cl.7.4
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Communication about security"}
+            text: {en: "Have you decided what is said about security inside and outside the organisation, to whom, when and how?"}
+            guidance: {en: "Examples of such communication are policy updates for staff, reports to management and replies to customers. Pick two, and ask to see the last message of each kind."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-7-4 {en: "List the security messages that staff, customers and authorities need, with timing and channel. Evidence: the communication plan."}
+              planned: *start-clause-7-4
+              partly: {en: "Compare the communication plan with what was sent, and add the audiences that it misses. Evidence: the updated plan and sample messages."}
+          - id: clause-7.5
+            kind: clause
+            ref: Cl.7.5
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Control of documents and records"}
+            text: {en: "Do the required documents and records exist, and are they approved, current, protected and easy to find?"}
+            guidance: {en: "The standard calls them documented information. Pick three, including one from outside. Check the title, version and approval, who can read and update them, and how long they are kept."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-7-5 {en: "List the required documents and records, and store them in one place with owners, versions and approvals. Evidence: the document register."}
+              planned: *start-clause-7-5
+              partly: {en: "Withdraw outdated copies, obtain missing approvals, and set access rights and retention periods. Evidence: version histories and the retention schedule."}
+      - id: clause-8
+        kind: section
+        ref: Cl.8
+        text: {en: "Operation"}
+        guidance: {en: "Clause 8: carrying out what was planned."}
+        children:
+          - id: clause-8.1
+            kind: clause
+            ref: Cl.8.1
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Security processes in daily operation"}
+            text: {en: "Are the security processes carried out as planned, including those that suppliers perform, and can you show it?"}
+            guidance: {en: "Operational planning and control means that each process has criteria and leaves records. Take one internal and one outsourced process. Ask how planned changes are handled, and what was done after an unintended one."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-8-1 {en: "Set criteria for each security process, including outsourced ones, and say which records it must leave. Evidence: process descriptions and their first records."}
+              planned: *start-clause-8-1
+              partly: {en: "Sample internal and outsourced security processes against their criteria, and correct deviations. Evidence: the samples, supplier reports and corrections."}
+          - id: clause-8.2
+            kind: clause
+            ref: Cl.8.2
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Current risk assessment"}
+            text: {en: "Are risks assessed on schedule and around every major change, and are the results kept?"}
+            guidance: {en: "Clause 6.1.2 asks for the method; this asks whether it is used. Look at the date of the last assessment. Take a recent change, such as a new site or provider, and look for its risks."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-8-2 {en: "Assess the risks of the whole scope with the agreed method, and set the date of the next round. Evidence: the dated risk register."}
+              planned: *start-clause-8-2
+              partly: {en: "Reassess overdue risks, and make every major change trigger an assessment. Evidence: the register's history and the assessment of a recent change."}
+          - id: clause-8.3
+            kind: clause
+            ref: Cl.8.3
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Progress of risk treatment"}
+            text: {en: "Is the risk treatment plan being carried out, and are the results recorded?"}
+            guidance: {en: "Clause 6.1.3 asks for the plan; this asks whether it is followed. Take three measures that were due. Ask for proof that they are in place, and what was decided about late ones."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-8-3 {en: "Start the measures for the highest risks in the treatment plan, and track them monthly. Evidence: the plan with its status and proof of finished measures."}
+              planned: *start-clause-8-3
+              partly: {en: "Finish overdue treatment measures, or have the risk owner approve a new date. Evidence: completion records and the updated risk ratings."}
+      - id: clause-9
+        kind: section
+        ref: Cl.9
+        text: {en: "Performance evaluation"}
+        guidance: {en: "Clause 9: checking whether the management system works."}
+        children:
+          - id: clause-9.1
+            kind: clause
+            ref: Cl.9.1
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Measurement of security performance"}
+            text: {en: "Do you measure how well security and the management system work, and evaluate the results?"}
+            guidance: {en: "For each figure, ask what is monitored, by which method, when and by whom, and who does the analysis. Results have to be kept, and be comparable from one period to the next."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-9-1 {en: "Choose a few security figures, and define who measures and evaluates each, how and when. Evidence: the measurement plan and its first results."}
+              planned: *start-clause-9-1
+              partly: {en: "Evaluate the security figures on schedule, and record what they say about effectiveness. Evidence: results for several periods with conclusions."}
+          - id: clause-9.2
+            kind: clause
+            ref: Cl.9.2
+            assessable: true
+            essential: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Internal audit"}
+            text: {en: "Do impartial auditors check the management system according to an audit programme, and report to management?"}
+            guidance: {en: "The programme sets frequency, methods and responsibilities, and reflects earlier results. Each internal audit needs a scope and criteria. Auditors shouldn't check their own work. Certification bodies expect a completed audit."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-9-2 {en: "Plan an audit programme for the clauses and applicable controls, and have an impartial person do the first audit. Evidence: the programme and the audit report."}
+              planned: *start-clause-9-2
+              partly: {en: "Audit the parts of the scope that are still missing, and report the results to the managers concerned. Evidence: audit plans, reports and the updated programme."}
+          - id: clause-9.3
+            kind: clause
+            ref: Cl.9.3
+            assessable: true
+            essential: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Management review"}
+            text: {en: "Does top management review the management system on schedule, and record its decisions?"}
+            guidance: {en: "The inputs are earlier actions, changes in context and in what interested parties need, their feedback, trends in nonconformities, figures, audits and objectives, risks and their treatment, and ideas for improvement. Certification bodies expect a completed review."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-9-3 {en: "Hold a management review of audits, figures, objectives, risks, feedback and changes. Evidence: the agenda and minutes with top management's decisions."}
+              planned: *start-clause-9-3
+              partly: {en: "Add the missing inputs to the management review, and follow up its earlier decisions. Evidence: minutes that cover every input, and the action list."}
+      - id: clause-10
+        kind: section
+        ref: Cl.10
+        text: {en: "Improvement"}
+        guidance: {en: "Clause 10: correcting faults and getting better."}
+        children:
+          - id: clause-10.1
+            kind: clause
+            ref: Cl.10.1
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Continual improvement"}
+            text: {en: "Can you show that the management system keeps getting better?"}
+            guidance: {en: "Ask for two improvements from the last 12 months, where the ideas came from, and what they changed. Sources include audits, figures, incidents and suggestions from staff."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-10-1 {en: "Start a list of improvements to the management system, and pick the first ones to carry out. Evidence: the list with owners and dates."}
+              planned: *start-clause-10-1
+              partly: {en: "Go through the improvement list regularly, and record what each finished item achieved. Evidence: completed improvements and their effect."}
+          - id: clause-10.2
+            kind: clause
+            ref: Cl.10.2
+            assessable: true
+            scale: mandatory
+            tags: [clause]
+            title: {en: "Nonconformities and corrective action"}
+            text: {en: "When a requirement isn't met, do you correct the fault, remove its cause and check that this worked?"}
+            guidance: {en: "Such a fault is a nonconformity. Take two from audits or incidents. Look for records of the immediate fix, the cause, a search for similar cases, the corrective action and its result."}
+            anchors: *clause-status
+            recommendation:
+              not-implemented: &start-clause-10-2 {en: "Record each nonconformity with its immediate fix, cause, corrective action and owner. Evidence: the log and one completed case."}
+              planned: *start-clause-10-2
+              partly: {en: "Find the cause of each open nonconformity, look for similar cases, and verify the fix before closing it. Evidence: cause analyses and effectiveness checks."}
   - id: organizational
     kind: theme
     ref: "5"
     text: {en: "Organizational"}
-    guidance: {en: "Controls 5.1 to 5.37: rules, responsibilities, access, suppliers, incidents and legal requirements. Involve the person responsible for information security, purchasing, the legal department and the people who handle incidents."}
+    guidance: {en: "Controls A.5.1 to A.5.37: rules, responsibilities, access, suppliers, incidents and legal requirements. Involve the person responsible for information security, purchasing, the legal department and the people who handle incidents."}
     children:
       - id: A.5.1
         kind: control
@@ -668,7 +1150,7 @@ nodes:
     kind: theme
     ref: "6"
     text: {en: "People"}
-    guidance: {en: "Controls 6.1 to 6.8: security from hiring to leaving. Involve HR and department heads."}
+    guidance: {en: "Controls A.6.1 to A.6.8: security from hiring to leaving. Involve HR and department heads."}
     children:
       - id: A.6.1
         kind: control
@@ -786,7 +1268,7 @@ nodes:
     kind: theme
     ref: "7"
     text: {en: "Physical"}
-    guidance: {en: "Controls 7.1 to 7.14: sites, rooms, equipment and storage media. Involve facilities, and assess sites separately where they differ."}
+    guidance: {en: "Controls A.7.1 to A.7.14: sites, rooms, equipment and storage media. Involve facilities, and assess sites separately where they differ."}
     children:
       - id: A.7.1
         kind: control
@@ -988,7 +1470,7 @@ nodes:
     kind: theme
     ref: "8"
     text: {en: "Technological"}
-    guidance: {en: "Controls 8.1 to 8.34: devices, systems, networks, software and data. Involve the IT department and software developers."}
+    guidance: {en: "Controls A.8.1 to A.8.34: devices, systems, networks, software and data. Involve the IT department and software developers."}
     children:
       - id: A.8.1
         kind: control

@@ -398,6 +398,11 @@ impl Node {
         self.assessable && self.status == NodeStatus::Live
     }
 
+    /// Returns whether it is a requirement of a management system, as opposed to a control.
+    pub fn is_clause(&self) -> bool {
+        self.kind == "clause"
+    }
+
     /// Returns this node and all nodes below it, parents first, in the order of the framework.
     pub fn subtree(&self) -> impl Iterator<Item = &Self> {
         let mut to_visit = vec![self];

@@ -66,11 +66,22 @@ fn the_user_says_which_numbers_mean_implemented_and_sees_the_headline_first() {
     assert!(asked.code == 3 && asked.out.contains("“3–4: Implemented”"), "{asked:?}");
     let read = ana.json(&as_review(&table, &["--map", "3-5=implemented"]));
     let headline = read["headline"].as_str().unwrap();
-    assert!(
-        headline.starts_with("100")
-            && ana.ok(&["result", "--review", "2020 H1"]).contains(headline),
-        "{headline}"
-    );
+    assert!(headline.starts_with("100") && headline.contains("Ready for audit"), "{headline}");
+    let result = ana.ok(&["result", "--review", "2020 H1"]).replace('\n', " ");
+    assert!(result.contains(headline), "{result}");
+}
+
+#[test]
+fn clauses_that_a_table_marks_as_out_of_scope_rule_out_the_top_status() {
+    let (_folder, ana) = start_review("iso-27001-2022");
+    let mut text = "Ref,In scope,Status\n".to_owned();
+    for question in shipped_framework("iso-27001-2022").unwrap().questions() {
+        let in_scope = if question.is_clause() { "No" } else { "Yes" };
+        writeln!(text, "{},{in_scope},Implemented", question.reference).unwrap();
+    }
+    let table = write(&ana, "iso.csv", text);
+    ana.ok(&as_review(&table, &["--accept"]));
+    assert_eq!(ana.json(&["result", "--review", "2020 H1"])["tier"], "Annex A implemented");
 }
 
 #[test]

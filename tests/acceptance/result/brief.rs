@@ -82,7 +82,11 @@ pub(crate) fn next_step(text: &str) -> FindingEntry {
 fn each_kind_of_framework_has_its_own_headline() {
     for (framework, index, headline) in [
         ("c2m2-2", 0, "Of the security domains, 10 are at MIL0"),
-        ("iso-27001-2022", 0, "0 % of the applicable controls are implemented"),
+        (
+            "iso-27001-2022",
+            0,
+            "0 % of the applicable controls are implemented, and the status is “Annex A assessed”",
+        ),
         ("nis2", 2, "42 of 42 NIS2 measures are in place"),
         ("owasp-samm-2", 2, "Software assurance scores 1.5 of 3"),
     ] {
@@ -157,6 +161,22 @@ fn the_report_of_a_short_form_lists_only_the_questions_that_were_asked() {
 }
 
 #[test]
+fn iso_27001_is_ready_for_audit_only_with_every_clause() {
+    let (_temp_dir, ana) = start_review("iso-27001-2022");
+    answer_all(&ana, "iso-27001-2022", "me", 3);
+    assert_eq!(ana.json(&["result"])["tier"], "Ready for audit");
+    let refused = ana.run(&["answer", "Cl.9.2", "--na", "We are too small."]);
+    assert!(refused.code != 0 && refused.err.contains("not applicable"), "{refused:?}");
+    for change in ["3", "--clear"] {
+        ana.ok(&["answer", "Cl.9.2", change]);
+        assert_eq!(
+            brief(&ana)["headline"],
+            "100 % of the applicable controls are implemented, and the status is “Annex A implemented”"
+        );
+    }
+}
+
+#[test]
 fn the_statement_of_applicability_has_every_control_with_its_justification() {
     let (_temp_dir, ana) = start_review("iso-27001-2022");
     answer_all(&ana, "iso-27001-2022", "me", 3);
@@ -171,6 +191,7 @@ fn the_statement_of_applicability_has_every_control_with_its_justification() {
     ana.ok(&["agree", "A.7.2", "--na", "We have no premises.", "--kind", "agreed"]);
     let report = sections(&ana.report(), &["Statement of Applicability"]);
     assert_eq!(report.lines().filter(|it| it.starts_with("| A.")).count(), 93, "{report}");
+    assert!(!report.contains("| Cl."), "{report}");
     assert!(report.contains("| No | We have no premises. |"), "{report}");
     assert_eq!(report.matches("| Yes |  |").count(), 92, "{report}");
     assert!(report.contains("without a recorded justification: 92 of 93."), "{report}");

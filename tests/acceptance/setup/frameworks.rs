@@ -139,7 +139,7 @@ fn every_shipped_framework_can_be_assessed_and_explained() {
         cmmc-2-l2: - · 100 of 110 · 1 gates, 7 questions
         cncf-cloud-native: Initial · 45 of 49 · 1 gates, 13 questions
         five-dimensions: Strategic · 42 of 46 · 1 gates, 3 questions
-        iso-27001-2022: Draft · 85 of 93 · 1 gates, 0 questions
+        iso-27001-2022: Draft · 108 of 118 · 1 gates, 0 questions
         it-security: Defined · 37 of 40 · 1 gates, 0 questions
         nis2: - · 39 of 42 · 0 gates, 0 questions
         nist-csf-2.0: - · 97 of 106 · 1 gates, 3 questions

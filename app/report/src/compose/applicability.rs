@@ -2,6 +2,7 @@
 //! status.
 
 use muster_core::text::i18n::tr;
+use muster_scoring::framework::Node;
 
 use super::{ReportFacts, cells, columns, describe_level};
 use crate::{
@@ -10,17 +11,20 @@ use crate::{
 };
 
 pub(super) fn compose_applicability(facts: &ReportFacts) -> Vec<Block> {
-    let Some(table) = applicability_table(facts) else { return Vec::new() };
-    let lead = match facts.values.iter().filter(|it| it.justification.is_empty()).count() {
+    let is_clause =
+        |value: &CountedValue| facts.full_framework.node(&value.id).is_some_and(Node::is_clause);
+    let controls: Vec<&CountedValue> = facts.values.iter().filter(|it| !is_clause(it)).collect();
+    let Some(table) = applicability_table(facts, &controls) else { return Vec::new() };
+    let lead = match controls.iter().filter(|it| it.justification.is_empty()).count() {
         0 => tr!("reports-justifications").to_owned(),
-        n => tr!("reports-justifications-missing", n = n, of = facts.values.len()),
+        n => tr!("reports-justifications-missing", n = n, of = controls.len()),
     };
     vec![Block::Text(lead), Block::Table(table)]
 }
 
 /// Returns the statement, which has no words of a respondent; `None` if the framework has none, or
 /// there is no result.
-fn applicability_table(facts: &ReportFacts) -> Option<Table> {
+fn applicability_table(facts: &ReportFacts, controls: &[&CountedValue]) -> Option<Table> {
     let framework = &facts.full_framework;
     let is_group =
         |value: &CountedValue| framework.node(&value.id).is_some_and(|it| !it.is_question());
@@ -33,7 +37,7 @@ fn applicability_table(facts: &ReportFacts) -> Option<Table> {
         (tr!("brief-justification"), 34, CellAlign::Start),
         (tr!("reports-status"), 22, CellAlign::Start),
     ]);
-    let rows: Vec<_> = facts.values.iter().map(control_row).collect();
+    let rows: Vec<_> = controls.iter().copied().map(control_row).collect();
     (!rows.is_empty()).then(|| Table { caption: String::new(), columns, rows })
 }
 

@@ -55,7 +55,7 @@ static PACKS: [ShippedPack; 13] = [
 ];
 
 /// Hashes of the editions of earlier releases. Their teams move on from them.
-const EARLIER_EDITIONS: [&str; 5] = [
+const EARLIER_EDITIONS: [&str; 6] = [
     // five-dimensions 1.1 and 1.2
     "8c6385a410d0c7afc72f0923114ae00025e6979328385b97b3b2850a08039024",
     "8fc3a90a7195f383fd44eab0c8776b2c9527bc9ff7b7a8b3567a4a2d12957465",
@@ -65,6 +65,8 @@ const EARLIER_EDITIONS: [&str; 5] = [
     "c6a45d1a3e578abf75bee0413cd1e57ea8af4e517d09d1b80670aa51da713a7b",
     // cmmc-2-l1 1
     "435bd9d060690c6f455dca22c7d31def14c603c9b0a286cb3657ebb1be0b4eb0",
+    // iso-27001-2022 1
+    "63fbf80f1d4f9cd4e52370cbd7f4c5506420288d9386e0287b583e1ff0c96a04",
 ];
 
 /// The questions that only an earlier edition has: the framework, then the id and the reference.
@@ -126,6 +128,7 @@ mod tests {
         for earlier in [
             include_str!("../../../../tests/golden/five-dimensions-1.1.yaml"),
             include_str!("../../../../tests/golden/cmmc-2-l1-1.yaml"),
+            include_str!("../../../../tests/golden/iso-27001-2022-1.yaml"),
         ] {
             let earlier = Framework::parse(earlier.as_bytes(), "earlier.yaml").unwrap();
             assert!(earlier.is_earlier_edition(), "{}", earlier.pack().id);

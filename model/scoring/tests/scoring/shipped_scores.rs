@@ -1,7 +1,7 @@
 //! Test that scores every shipped framework with several sets of answers, so that unintended
 //! changes to their rules show.
 
-use std::{collections::BTreeMap, fmt::Write as _};
+use std::{collections::BTreeMap, fmt::Write as _, sync::Arc};
 
 use expect_test::{Expect, expect};
 use muster_base::ids::MemberId;
@@ -142,11 +142,11 @@ const EXPECTED: Expect = expect![[r"
           one highest: -; 10 × mil0 (mil0 to mil3)
           nothing: -; 10 × mil0 (mil0 to mil3)
         iso-27001-2022
-          lowest: complete, 0; 4 × complete
-          highest: implemented, 100; 4 × nothing-open
-          not applicable where it may be, else highest: -; 4 × -
-          one highest: draft, 100/93 (complete to implemented); 4 × draft (complete to nothing-open)
-          nothing: draft, 0 (complete to implemented); 4 × draft (complete to nothing-open)
+          lowest: complete, 0; 5 × complete
+          highest: ready, 100; 5 × nothing-open
+          not applicable where it may be, else highest: draft; 4 × -, 1 × nothing-open
+          one highest: draft, 0 (draft to ready); 5 × draft (complete to nothing-open)
+          nothing: draft, 0 (draft to ready); 5 × draft (complete to nothing-open)
         nis2
           lowest: -, 0
           highest: -, 100
@@ -205,9 +205,14 @@ fn score_group(framework: &Framework) -> ReviewOutcome {
 #[test]
 fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
     let mut out = String::new();
-    let earlier = include_bytes!("../../../../tests/golden/five-dimensions-1.1.yaml");
-    let earlier = Framework::parse(earlier, "earlier.yaml").unwrap().into();
-    for framework in std::iter::once(earlier).chain(framework::shipped_frameworks()) {
+    let earlier = [
+        include_str!("../../../../tests/golden/five-dimensions-1.1.yaml"),
+        include_str!("../../../../tests/golden/cmmc-2-l1-1.yaml"),
+        include_str!("../../../../tests/golden/iso-27001-2022-1.yaml"),
+    ];
+    let earlier =
+        earlier.map(|it| Arc::new(Framework::parse(it.as_bytes(), "earlier.yaml").unwrap()));
+    for framework in earlier.into_iter().chain(framework::shipped_frameworks()) {
         let outcome = score_group(&framework);
         let measures = outcome.measures.iter().map(|it| &it.value);
         let scores = measures.chain(outcome.dimensions.iter().map(|it| &it.score));
@@ -220,14 +225,16 @@ fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
     }
     expect![[r"
         2ae3f03f7c48aaae five-dimensions: strategic, 529/180; 1 × early-stage, 4 × strategic
+        701172330683d48d cmmc-2-l1: not-met, 1; 6 × open
+        fbf51a576e9a73d0 iso-27001-2022: complete, 1600/93; 4 × complete
         667d5bdd0da8dc0f five-dimensions: early-stage, 529/180; 1 × early-stage, 4 × strategic
         f5a31a338548288c security-engineering: level1, 1; 5 × level1, 1 × level2
         6977f35d4485525b it-security: developing, 169/60; 5 × defined, 1 × developing
         10dd742cca3ff2c8 nist-csf-2.0: risk-informed, 511/216; 3 × repeatable, 3 × risk-informed
-        701172330683d48d cmmc-2-l1: not-met, 1; 6 × open
+        5d5832d34bbc139c cmmc-2-l1: not-met, 2; 6 × open
         31027d2091e61ec7 cmmc-2-l2: not-met, -166; 14 × open
         12514bbbcba659d9 c2m2-2: -; 9 × mil0, 1 × mil1
-        fbf51a576e9a73d0 iso-27001-2022: complete, 1600/93; 4 × complete
+        c3dd80f5cea23bb3 iso-27001-2022: complete, 1600/93; 5 × complete
         cf7d16cb19457db0 nis2: -, 1000/21
         893b2622a956dd51 owasp-samm-2: -, 149/120
         df9d2928cfdd50c3 cisa-secure-by-design: begun, 225/7; 2 × half, 1 × mostly-open, 4 × quarter

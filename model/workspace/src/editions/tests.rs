@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 
 use expect_test::expect;
 use muster_base::{exact::Exact, ids::Name};
-use muster_scoring::score::score_review;
+use muster_scoring::{framework::shipped_framework, score::score_review};
 use proptest::prelude::*;
 
 use super::*;
@@ -231,4 +231,25 @@ proptest! {
         prop_assert_eq!(score_review(&framework, &found.inputs), score_review(&framework, &given));
     }
 
+}
+
+#[test]
+fn the_first_editions_of_iso_and_cmmc_keep_their_questions() {
+    let count_changes = |earlier: &str| {
+        let before = Framework::parse(earlier.as_bytes(), "earlier.yaml").unwrap();
+        let after = shipped_framework(before.pack().id.as_str()).unwrap();
+        let mut counts: BTreeMap<QuestionChange, usize> = BTreeMap::new();
+        for found in match_questions(&before, &after) {
+            *counts.entry(found.change).or_default() += 1;
+        }
+        Vec::from_iter(counts)
+    };
+    assert_eq!(
+        count_changes(include_str!("../../../../tests/golden/iso-27001-2022-1.yaml")),
+        [(QuestionChange::Same, 93), (QuestionChange::New, 25)]
+    );
+    assert_eq!(
+        count_changes(include_str!("../../../../tests/golden/cmmc-2-l1-1.yaml")),
+        [(QuestionChange::Same, 14), (QuestionChange::Merged, 1)]
+    );
 }
