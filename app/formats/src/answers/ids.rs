@@ -87,10 +87,9 @@ impl<'a> IdIndex<'a> {
             for text in question.text.values().chain(question.title.values()) {
                 index.add(text, question, IdMatch::Wording);
             }
-            let end =
-                question.reference.rsplit(|it: char| !it.is_ascii_digit() && it != '.').next();
-            let number = end.unwrap_or_default().trim_matches('.');
-            if number.contains('.') {
+            if !question.is_clause()
+                && let Some(number) = bare_number(question)
+            {
                 index.add(number, question, IdMatch::Number);
             }
         }
@@ -99,6 +98,12 @@ impl<'a> IdIndex<'a> {
             if let Some((question, _)) = index.find(current) {
                 index.add(earlier, question, IdMatch::Earlier);
                 index.add(earlier.trim_start_matches("A."), question, IdMatch::Earlier);
+            }
+        }
+        // A number names a clause only if no control has it.
+        for clause in questions.iter().copied().filter(|it| it.is_clause()) {
+            if let Some(number) = bare_number(clause) {
+                index.names.entry(normalize(number)).or_insert(Some((clause, IdMatch::Number)));
             }
         }
         index
@@ -337,6 +342,13 @@ impl ColumnIds<'_> {
     fn count_codes(&self) -> usize {
         self.unknown.iter().filter(|it| it.starts_with(char::is_alphabetic)).count()
     }
+}
+
+/// Returns the number of several parts that ends the reference of `question`: `5.1` for `A.5.1`.
+fn bare_number(question: &Node) -> Option<&str> {
+    let end = question.reference.rsplit(|it: char| !it.is_ascii_digit() && it != '.').next()?;
+    let number = end.trim_matches('.');
+    number.contains('.').then_some(number)
 }
 
 /// Returns whether an id has so few letters that unrelated lists may have it too.

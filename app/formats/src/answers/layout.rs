@@ -7,14 +7,21 @@ use muster_base::ids::NodeId;
 use super::{
     AnswerTable,
     ids::{IdIndex, IdMatch},
+    most,
 };
 use crate::table::TableRow;
+
+/// The first clause of ISO/IEC 27001 with requirements. No control has this number.
+const FIRST_CLAUSE: u32 = 4;
+/// The start of the references of its clauses.
+const CLAUSE_PREFIX: &str = "Cl.";
 
 impl AnswerTable {
     /// Rewrites the rows so that each has one answer and its id.
     pub(super) fn straighten(&mut self, index: &IdIndex<'_>) {
         self.stack_blocks(index);
         self.restore_zeros(index);
+        self.name_clauses(index);
         self.split_lists(index);
         self.clear_earlier_sections(index);
         self.questions = self.named_questions(index).len();
@@ -88,6 +95,40 @@ impl AnswerTable {
         }
     }
 
+    /// Reads `5.1` as the clause `Cl.5.1`, not as the control `A.5.1`, in a list of clauses. That
+    /// list starts in clause 4, and ends where the numbers fall.
+    fn name_clauses(&mut self, index: &IdIndex<'_>) {
+        let column = self.id_column;
+        let mut ids: Vec<(usize, String)> = Vec::new();
+        let mut previous: Option<(u32, u32)> = None;
+        for (position, (_, row)) in self.rows.iter().enumerate() {
+            let cell = row.cell(column).trim();
+            let Some((chapter, section)) = leading_numbers(cell) else { continue };
+            if previous.is_none() && chapter != FIRST_CLAUSE {
+                continue;
+            }
+            if previous > Some((chapter, section)) {
+                break;
+            }
+            previous = Some((chapter, section));
+            let mut id = format!("{CLAUSE_PREFIX}{cell}");
+            if index.find(&id).is_none() {
+                // A part such as `9.2.1` counts for its clause.
+                id = format!("{CLAUSE_PREFIX}{chapter}.{section}");
+            }
+            ids.push((position, id));
+        }
+        // Other lists have a chapter 4 too.
+        if !most(&ids, |(_, id)| index.find(id).is_some()) {
+            return;
+        }
+        for (position, id) in ids {
+            if let Some((_, row)) = self.rows.get_mut(position) {
+                *row = with_cell(row, column, id);
+            }
+        }
+    }
+
     /// Repeats a row that names several questions for each of them. If all have rows of their own,
     /// it only sums them up.
     fn split_lists(&mut self, index: &IdIndex<'_>) {
@@ -138,6 +179,13 @@ impl AnswerTable {
 fn split_number(cell: &str) -> Option<(u32, u32)> {
     let (chapter, number) = cell.trim().split_once('.')?;
     Some((chapter.parse().ok()?, number.parse().ok()?))
+}
+
+/// Returns the first two numbers of a cell such as `9.2.1 Audits`.
+fn leading_numbers(cell: &str) -> Option<(u32, u32)> {
+    let (chapter, rest) = cell.split_once('.')?;
+    let section = rest.split(|it: char| !it.is_ascii_digit()).next()?;
+    Some((chapter.parse().ok()?, section.parse().ok()?))
 }
 
 fn with_cell(row: &TableRow, column: usize, text: String) -> TableRow {

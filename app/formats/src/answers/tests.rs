@@ -113,6 +113,28 @@ fn a_clause_is_not_taken_for_the_control_with_its_number() {
 }
 
 #[test]
+fn bare_numbers_are_clauses_from_clause_4_until_they_fall() {
+    let clauses = "Ref,Status\n4.1,Implemented\n5.1,Planned\n6.1.2,Planned\n9.2.1,Implemented\n";
+    let read_clauses =
+        "clause-4.1=implemented clause-5.1=planned clause-6.1.2=planned clause-9.2=implemented";
+    assert_eq!(describe(&read("iso-27001-2022", clauses)), read_clauses);
+    for control in ["5.1", "A.5.1"] {
+        let both = read("iso-27001-2022", &format!("{clauses}{control},Implemented\n"));
+        assert_eq!(describe(&both), format!("A.5.1=implemented {read_clauses}"));
+    }
+}
+
+#[test]
+fn bare_numbers_of_annex_a_stay_controls() {
+    let rows = "5.1,Planned\n5.4,Planned\n6.1,Planned\n8.13,Planned\n";
+    let controls = "A.5.1=planned A.5.4=planned A.6.1=planned A.8.13=planned";
+    for first in ["", "4.1,Planned\n"] {
+        let described = describe(&read("iso-27001-2022", &format!("Ref,Status\n{first}{rows}")));
+        assert!(described.starts_with(controls), "{described}");
+    }
+}
+
+#[test]
 fn ids_of_an_earlier_edition_are_only_proposed_and_the_lowest_level_counts() {
     let text = "Ref,Score\nPR.AC-3,3\nPR.AC-7,2\nID.AM-1,4\n";
     assert_eq!(describe(&read("nist-csf-2.0", text)), "ID.AM-01=adaptive EarlierId[2, 3]");

@@ -33,8 +33,9 @@ impl<'a> BareNumbers<'a> {
         let mut fitting = BTreeSet::new();
         let mut verdicts = Vec::new();
         for (entry, title) in entries.iter().zip(titles) {
-            let Some((_, found_by)) = entry.question else { continue };
-            has_full_ids |= found_by == IdMatch::Id;
+            let Some((question, found_by)) = entry.question else { continue };
+            // The id of a clause says nothing about how the table writes those of controls.
+            has_full_ids |= found_by == IdMatch::Id && !question.is_clause();
             if found_by == IdMatch::Number
                 && let Some(fits) = title_fits(entry, *title)
             {
