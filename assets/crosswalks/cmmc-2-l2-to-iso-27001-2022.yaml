@@ -99,3 +99,11 @@ rows:
   - {node: "3.14.5", other: [A.8.7], relation: intersects}
   - {node: "3.14.6", other: [A.8.16], relation: intersects}
   - {node: "3.14.7", other: [A.8.16], relation: intersects}
+  # Clauses 4 to 10.
+  - {node: "3.2.1", other: [clause-7.3], relation: intersects}
+  - {node: "3.2.2", other: [clause-7.2], relation: intersects}
+  - {node: "3.11.1", other: [clause-6.1.2, clause-8.2], relation: intersects}
+  - {node: "3.12.1", other: [clause-9.2], relation: intersects}
+  - {node: "3.12.2", other: [clause-8.3, clause-10.2], relation: intersects}
+  - {node: "3.12.3", other: [clause-9.1], relation: intersects}
+  - {node: "3.12.4", other: [clause-4.3, clause-7.5], relation: intersects}

@@ -34,3 +34,21 @@ rows:
   - {node: measurement.control-tests, other: [A.5.35], relation: intersects}
   - {node: measurement.findings, other: [A.5.35], relation: intersects}
   - {node: measurement.speed, other: [A.5.27], relation: intersects}
+  # Clauses 4 to 10.
+  - {node: leadership.ownership, other: [clause-5.3], relation: intersects}
+  - {node: leadership.plan, other: [clause-6.2], relation: intersects}
+  - {node: leadership.budget, other: [clause-7.1], relation: intersects}
+  - {node: leadership.risk-acceptance, other: [clause-6.1.2, clause-6.1.3], relation: intersects}
+  - {node: leadership.agenda, other: [clause-5.1, clause-9.3], relation: intersects}
+  - {node: leadership.backing, other: [clause-5.1], relation: intersects}
+  - {node: staffing.roles, other: [clause-5.3], relation: intersects}
+  - {node: staffing.capacity, other: [clause-7.1], relation: intersects}
+  - {node: staffing.skills, other: [clause-7.2], relation: intersects}
+  - {node: staffing.awareness, other: [clause-7.3], relation: intersects}
+  - {node: processes.risks, other: [clause-6.1.2, clause-8.2], relation: intersects}
+  - {node: processes.lessons, other: [clause-10.1], relation: intersects}
+  - {node: measurement.metrics, other: [clause-9.1], relation: intersects}
+  - {node: measurement.reporting, other: [clause-9.1], relation: intersects}
+  - {node: measurement.control-tests, other: [clause-9.1, clause-9.2], relation: intersects}
+  - {node: measurement.findings, other: [clause-10.2], relation: intersects}
+  - {node: measurement.review, other: [clause-9.3, clause-10.1], relation: intersects}

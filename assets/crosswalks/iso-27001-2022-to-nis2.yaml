@@ -2,8 +2,7 @@ muster_crosswalk: 1
 from: iso-27001-2022
 to: nis2
 source: >-
-  Own mapping by subject. It isn't endorsed by ISO or IEC and gives no verdict of compliance. It covers Annex A only;
-  the standard treats risk analysis and management review in its main clauses.
+  Own mapping by subject. It isn't endorsed by ISO or IEC and gives no verdict of compliance.
 rows:
   - {node: A.5.1, other: [risk.policy, management.approval], relation: intersects}
   - {node: A.5.2, other: [risk.roles], relation: intersects}
@@ -71,3 +70,19 @@ rows:
   - {node: A.8.29, other: [systems.acquisition], relation: intersects}
   - {node: A.8.30, other: [systems.acquisition, suppliers.contracts], relation: intersects}
   - {node: A.8.32, other: [systems.changes], relation: intersects}
+  # Clauses 4 to 10.
+  - {node: clause-4.2, other: [management.scope], relation: intersects}
+  - {node: clause-5.1, other: [management.approval, management.oversight], relation: intersects}
+  - {node: clause-5.2, other: [risk.policy], relation: intersects}
+  - {node: clause-5.3, other: [risk.roles], relation: intersects}
+  - {node: clause-6.1.2, other: [risk.analysis], relation: intersects}
+  - {node: clause-6.1.3, other: [risk.treatment, management.approval], relation: intersects}
+  - {node: clause-7.2, other: [management.training, hygiene.training], relation: intersects}
+  - {node: clause-7.3, other: [hygiene.training], relation: intersects}
+  - {node: clause-8.2, other: [risk.analysis], relation: intersects}
+  - {node: clause-8.3, other: [risk.treatment], relation: intersects}
+  - {node: clause-9.1, other: [effectiveness.testing], relation: intersects}
+  - {node: clause-9.2, other: [effectiveness.testing], relation: intersects}
+  - {node: clause-9.3, other: [management.oversight], relation: intersects}
+  - {node: clause-10.1, other: [effectiveness.correction], relation: intersects}
+  - {node: clause-10.2, other: [effectiveness.correction], relation: intersects}

@@ -39,3 +39,17 @@ rows:
   - {node: improvement.tests, other: [A.8.8, A.8.34], relation: intersects}
   - {node: improvement.lessons, other: [A.5.27], relation: intersects}
   - {node: improvement.exchange, other: [A.5.6, A.5.7], relation: intersects}
+  # Clauses 4 to 10.
+  - {node: governance.mandate, other: [clause-5.1, clause-5.3], relation: intersects}
+  - {node: governance.policy, other: [clause-5.2], relation: intersects}
+  - {node: governance.budget, other: [clause-7.1], relation: intersects}
+  - {node: governance.duties, other: [clause-4.2], relation: intersects}
+  - {node: risk.assessment, other: [clause-6.1.2, clause-8.2], relation: intersects}
+  - {node: risk.treatment, other: [clause-6.1.3, clause-8.3], relation: intersects}
+  - {node: training.basics, other: [clause-7.3], relation: intersects}
+  - {node: training.specialists, other: [clause-7.2], relation: intersects}
+  - {node: training.outsiders, other: [clause-7.3], relation: intersects}
+  - {node: improvement.figures, other: [clause-9.1], relation: intersects}
+  - {node: improvement.audits, other: [clause-9.2], relation: intersects}
+  - {node: improvement.lessons, other: [clause-10.2], relation: intersects}
+  - {node: improvement.roadmap, other: [clause-6.2, clause-10.1], relation: intersects}

@@ -49,3 +49,9 @@ rows:
   - {node: governance.suppliers, other: [A.5.19, A.5.20, A.5.22, A.5.23], relation: intersects}
   - {node: governance.evidence, other: [A.5.36], relation: intersects}
   - {node: governance.data, other: [A.5.9, A.5.34, A.8.10, A.8.33], relation: intersects}
+  # Clauses 4 to 10.
+  - {node: baseline.evidence-place, other: [clause-7.5], relation: intersects}
+  - {node: detection.lessons, other: [clause-10.2], relation: intersects}
+  - {node: governance.ownership, other: [clause-5.3, clause-6.1.2], relation: intersects}
+  - {node: governance.exceptions, other: [clause-6.1.3], relation: intersects}
+  - {node: governance.evidence, other: [clause-7.5], relation: intersects}

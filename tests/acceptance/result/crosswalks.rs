@@ -56,7 +56,7 @@ fn relation<'a>(reading: &'a Value, category: &str, question: &str) -> &'a Value
 fn a_review_is_shown_in_csf_and_iso_categories_with_a_source_for_every_relation() {
     let (_temp_dir, ana) = answered_review();
     for (framework, category, category_count) in
-        [("nist-csf-2", "GV.RR", 22), ("iso-27001-2022", "A.5.2", 93)]
+        [("nist-csf-2", "GV.RR", 22), ("iso-27001-2022", "A.5.2", 100)]
     {
         let reading = read_as(&ana, framework);
         assert_eq!(categories(&reading).len(), category_count, "{framework}");

@@ -12,10 +12,11 @@ macro_rules! file {
     };
 }
 
-pub(super) const FILES: [&str; 10] = [
+pub(super) const FILES: [&str; 11] = [
     file!("five-dimensions-to-iso-27001-2022.yaml"),
     file!("it-security-to-iso-27001-2022.yaml"),
     file!("security-engineering-to-iso-27001-2022.yaml"),
+    file!("nist-csf-2.0-to-iso-27001-2022.yaml"),
     file!("cmmc-2-l2-to-iso-27001-2022.yaml"),
     file!("c2m2-2-to-nist-csf-2.0.yaml"),
     file!("five-dimensions-to-nis2.yaml"),

@@ -98,9 +98,9 @@ fn categories_list_questions_without_a_relation() {
     let unrelated = |category: &RelatedCategory<'_>| -> Vec<String> {
         category.unrelated.iter().map(|it| it.id.to_string()).collect()
     };
-    let partly_related = find("GV.OC");
+    let partly_related = find("GV.RM");
     assert!(!partly_related.links.is_empty());
-    assert_eq!(unrelated(partly_related), ["GV.OC-01", "GV.OC-02"]);
+    assert_eq!(unrelated(partly_related), ["GV.RM-03"]);
     // Without links, all questions are listed.
     let categories = group_by_category(csf, &[]);
     let n: usize = categories.iter().map(|it| it.unrelated.len()).sum();
