@@ -215,6 +215,7 @@ pub fn window_advice(err: &CommandError) -> Advice {
         CommandError::Bundle(BundleError::OtherWorkspace) => tr!("state-bundle-elsewhere"),
         CommandError::Refused(_)
         | CommandError::Unopened(_)
+        | CommandError::StoredUnopened(_)
         | CommandError::Relay(_)
         | CommandError::OtherVersion
         | CommandError::Ticket(_)

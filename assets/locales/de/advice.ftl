@@ -228,3 +228,5 @@ advice-background-forbidden = Ihre IT erlaubt keinen Abgleich im Hintergrund
 advice-forbidden-remedy = Verwenden Sie E-Mail oder einen geteilten Ordner
 advice-settings-damaged = Die Einstellungen Ihrer IT für Muster sind nicht lesbar
 advice-settings-damaged-remedy = Relays und der Abgleich im Hintergrund bleiben aus; verwenden Sie E-Mail. Bitten Sie die IT, { $path } zu korrigieren ({ $why })
+advice-stored-unopened = Die Organisation ist gespeichert, lässt sich aber noch nicht öffnen: { $why }
+advice-stored-unopened-remedy = Beheben Sie die Ursache, und starten Sie Muster neu

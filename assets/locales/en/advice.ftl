@@ -221,3 +221,5 @@ advice-background-forbidden = Your IT department doesn't allow sync in the backg
 advice-forbidden-remedy = Use email or a shared folder
 advice-settings-damaged = Your IT department's settings for Muster can't be read
 advice-settings-damaged-remedy = Relays and sync in the background stay off, so use email. Ask IT to correct { $path } ({ $why })
+advice-stored-unopened = The organisation is stored, but can't be opened yet: { $why }
+advice-stored-unopened-remedy = Fix the cause, then start Muster again

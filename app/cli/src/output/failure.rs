@@ -75,10 +75,10 @@ impl Failure {
         match self {
             // A reader such as `head` closed the pipe on purpose, which is no error.
             Self::OutputClosed => 0,
+            Self::Unfinished | Self::Command(CommandError::StoredUnopened(_)) => 4,
             Self::Command(_) | Self::Failed(_) | Self::Keychain(_) | Self::Output(_) => 1,
             Self::Usage(_) => 2,
             Self::Decision(_) => 3,
-            Self::Unfinished => 4,
         }
     }
 

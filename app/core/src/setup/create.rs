@@ -4,13 +4,20 @@ use std::sync::Arc;
 
 use muster_base::ids::{EnvelopeId, WorkspaceId};
 use muster_model::{
+    content::edit::Edit,
     control::op::Secrecy,
+    intent::{Intent as _, IntentContext},
     review::OpenReview,
-    rights::{checked_name, refusal::NamedItem},
+    rights::{
+        checked_name,
+        refusal::{NamedItem, Refusal},
+    },
     series::CreateAssessment,
+    snapshot::Workspace,
 };
 use muster_scoring::framework::Framework;
-use muster_sync::node::{NodeHandle, clock};
+use muster_sync::node::{NodeHandle, clock, command::FirstEdits};
+use muster_system::local_time;
 
 use super::defaults::{self, QuestionSet};
 use crate::{
@@ -18,8 +25,7 @@ use crate::{
     use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
 
-/// Creates a workspace that keeps its recovery code. If its first review can't be written, the
-/// workspace is removed again.
+/// Creates a workspace that keeps its recovery code, with its first review or not at all.
 #[derive(Debug)]
 pub struct CreateWorkspace {
     pub name: String,
@@ -31,7 +37,7 @@ pub struct CreateWorkspace {
 }
 
 /// The choices for a first review that differ from the defaults.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct FirstReview {
     pub framework: Arc<Framework>,
     pub questions: QuestionSet,
@@ -56,23 +62,19 @@ impl FirstReview {
         })
     }
 
-    async fn open(&self, node: &NodeHandle, id: WorkspaceId) -> Result<(), CaseError> {
-        let node_state = Arc::clone(&node.watch_state().borrow());
-        let context =
-            CaseContext { node_state: &node_state, workspace: Some(id), now: clock::now() };
-        let workspace = context.seen()?;
+    fn to_edits(&self, workspace: &Workspace) -> Result<Vec<Edit>, Refusal> {
+        let context = IntentContext { workspace, now: clock::now(), today: local_time::today() };
         let mut open = i18n::with_locale(self.locale, || {
             let assessment =
                 defaults::new_assessment(workspace, Arc::clone(&self.framework), self.questions);
-            defaults::review(workspace, assessment, context.today())
+            defaults::review(workspace, assessment, context.today)
         });
         open.title = self.title.clone().unwrap_or(open.title);
         open.secrecy = self.secrecy;
         if !self.has_due_date {
             open.due = None;
         }
-        node.commit(id, context.prepare(&open)?).await?;
-        Ok(())
+        Ok(open.prepare(&context)?.into_edits())
     }
 }
 
@@ -92,15 +94,12 @@ impl UseCase for CreateWorkspace {
 
     async fn run(&self, node: &NodeHandle) -> Result<WorkspaceId, CaseError> {
         let Self { name, me, device, first_review } = self;
-        let id =
-            node.create_workspace_keeping_code(name.clone(), me.clone(), device.clone()).await?;
-        if let Some(first) = first_review
-            && let Err(err) = first.open(node, id).await
-        {
-            node.remove_workspace(id).await?;
-            return Err(err);
-        }
-        Ok(id)
+        let review = first_review.clone();
+        let first: FirstEdits =
+            Box::new(|workspace| review.map_or(Ok(Vec::new()), |it| it.to_edits(workspace)));
+        Ok(node
+            .create_workspace_keeping_code(name.clone(), me.clone(), device.clone(), first)
+            .await?)
     }
 
     fn outcome(

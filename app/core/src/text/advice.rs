@@ -65,6 +65,9 @@ pub fn on_command(err: &CommandError) -> Advice {
         CommandError::NoWorkspace => {
             (tr_or!("errors-no-workspace", english), tr!("advice-no-workspace-remedy"))
         }
+        CommandError::StoredUnopened(why) => {
+            (tr!("advice-stored-unopened", why = why), tr!("advice-stored-unopened-remedy"))
+        }
         CommandError::Unopened(why) => {
             (tr!("advice-unopened", why = why), tr!("advice-unopened-remedy"))
         }

@@ -9,7 +9,7 @@ use muster_base::{
     ids::{DeviceId, EnvelopeId, WorkspaceId},
     time::Timestamp,
 };
-use muster_model::rights::refusal::Refusal;
+use muster_model::{content::edit::Edit, rights::refusal::Refusal, snapshot::Workspace};
 
 use crate::{
     format::{
@@ -180,6 +180,9 @@ pub struct FolderSummary {
     pub sent: usize,
 }
 
+/// Returns the edits with which a new workspace begins.
+pub type FirstEdits = Box<dyn FnOnce(&Workspace) -> Result<Vec<Edit>, Refusal> + Send>;
+
 /// Reason why a command failed.
 #[derive(Debug, thiserror::Error)]
 pub enum CommandError {
@@ -187,6 +190,9 @@ pub enum CommandError {
     NoWorkspace,
     #[error("the organisation's data can't be opened: {0}")]
     Unopened(String),
+    /// A new workspace is on disk, whole, and a later step has failed.
+    #[error("the organisation is stored, but can't be opened yet: {0}")]
+    StoredUnopened(String),
     /// `Display` leaves out the reason, whose sentence only the package `app` has.
     #[error("the edit was refused")]
     Refused(Refusal),

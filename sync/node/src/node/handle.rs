@@ -20,9 +20,9 @@ use super::{
     actor::NodeActor,
     clock,
     command::{
-        BundleImportMode, CommandError, Committed, EmailFile, ExportedFile, ImportedBundle,
-        JoinDecision, JoinFile, NewRecoveryCode, OpenedFile, RestoreRequest, RestoreSource,
-        SyncSummary,
+        BundleImportMode, CommandError, Committed, EmailFile, ExportedFile, FirstEdits,
+        ImportedBundle, JoinDecision, JoinFile, NewRecoveryCode, OpenedFile, RestoreRequest,
+        RestoreSource, SyncSummary,
     },
     folder_turns::FolderTurns,
     open_workspace::OpenWorkspace,
@@ -162,7 +162,7 @@ impl NodeHandle {
         device: String,
     ) -> Result<NewRecoveryCode, CommandError> {
         self.run_async(|actor| {
-            Box::pin(async move { actor.create_workspace(&name, &me, &device).await })
+            Box::pin(async move { actor.create_workspace(&name, &me, &device, None).await })
         })
         .await
     }
@@ -254,18 +254,19 @@ impl NodeHandle {
         .await
     }
 
-    /// Creates a workspace like [`Self::create_workspace`], and keeps its recovery code under this
-    /// device's key until [`Self::erase_recovery_code`] is called or the code is replaced.
+    /// Creates a workspace like [`Self::create_workspace`], with its `first` edits or not at all.
+    /// It keeps the recovery code under this device's key until [`Self::erase_recovery_code`] is
+    /// called or the code is replaced.
     pub async fn create_workspace_keeping_code(
         &self,
         name: String,
         me: String,
         device: String,
+        first: FirstEdits,
     ) -> Result<WorkspaceId, CommandError> {
         self.run_async(|actor| {
             Box::pin(async move {
-                let code = actor.create_workspace(&name, &me, &device).await?;
-                actor.keep_new_code(code).await
+                Ok(actor.create_workspace(&name, &me, &device, Some(first)).await?.workspace)
             })
         })
         .await

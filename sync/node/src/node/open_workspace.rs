@@ -29,6 +29,7 @@ mod safety;
 mod single_exchange;
 mod switches;
 
+pub(super) use self::safety::write_recovery_code;
 use std::{
     collections::{BTreeMap, BTreeSet},
     fmt::Display,

@@ -161,12 +161,13 @@ pub(super) fn replace_locked_key(
     open_workspace(dir, identity)
 }
 
-/// Creates the folder of a new or joined workspace, with its first records. The folder is prepared
-/// under another name and then renamed, so it is never incomplete.
+/// Creates the folder of a new or joined workspace, with its first records and whatever `fill`
+/// adds. The folder is prepared under another name and then renamed, so it is never incomplete.
 pub(super) fn create_workspace(
     dir: &WorkspaceDir,
     identity: Identity,
     first: &[VerifiedEnvelope],
+    fill: impl FnOnce(&WorkspaceDir, &Identity) -> Result<(), CommandError>,
 ) -> Result<OpenedReplica, CommandError> {
     if dir.exists() {
         return Err(CommandError::Refused(Refusal::HereAlready));
@@ -178,15 +179,19 @@ pub(super) fn create_workspace(
     identity.save(&new.key_path())?;
     let log = SqliteStore::open(&new.log_path())?;
     log.with_local_key(identity.local_key()).append_envelopes(first)?;
+    fill(&new, &identity)?;
     // Checked again, because another process may have created the workspace meanwhile. A folder
     // without a log and a key is a leftover of a removed workspace, and would block the rename.
     if !dir.exists() {
         dir.delete_folder().map_err(unusable)?;
     }
     disk::rename(new.folder(), dir.folder()).map_err(unusable)?;
-    folder::sync_folder(dir.folder()).map_err(unusable)?;
-    dir.take_over_imported_frameworks().map_err(unusable)?;
-    let mut opened = open_workspace(dir, identity)?;
-    opened.replica.copy_own_records()?;
-    Ok(opened)
+    let open = || -> Result<_, CommandError> {
+        folder::sync_folder(dir.folder()).map_err(unusable)?;
+        dir.take_over_imported_frameworks().map_err(unusable)?;
+        let mut opened = open_workspace(dir, identity)?;
+        opened.replica.copy_own_records()?;
+        Ok(opened)
+    };
+    open().map_err(|err| CommandError::StoredUnopened(err.to_string()))
 }

@@ -20,13 +20,14 @@ use crate::{
     },
     node::{
         clock,
-        command::{CommandError, Committed, NewRecoveryCode},
-        open_workspace::OpenWorkspace,
+        command::{CommandError, Committed, FirstEdits, NewRecoveryCode},
+        open_workspace::{OpenWorkspace, write_recovery_code},
         opening,
         state::NodeEvent,
         workspace_dir::{WorkspaceDir, unsaved_text},
     },
     replica::{Replica, WorkspaceFounding},
+    store::SqliteStore,
     transport::net::ProxyUrl,
 };
 
@@ -59,6 +60,7 @@ impl NodeActor {
         name: &str,
         me: &str,
         device: &str,
+        start: Option<FirstEdits>,
     ) -> Result<NewRecoveryCode, CommandError> {
         self.check_workspace_name(None, name)?;
         let seed = randomness::random_bytes()?;
@@ -66,8 +68,17 @@ impl NodeActor {
         let founding = WorkspaceFounding::prepare(&identity, name, me, device, clock::now())?;
         let workspace = founding.workspace;
         let dir = WorkspaceDir::new(&self.context.options.data_dir, workspace);
-        let opened = opening::create_workspace(&dir, identity, &founding.envelopes)?;
-        let open = OpenWorkspace::new(dir, opened, self.context.clone())?;
+        let opened =
+            opening::create_workspace(&dir, identity, &founding.envelopes, |new, identity| {
+                let Some(first_edits) = start else { return Ok(()) };
+                write_recovery_code(new, identity, &founding.recovery)?;
+                let log = SqliteStore::open(&new.log_path())?.with_local_key(identity.local_key());
+                let mut replica = Replica::open(workspace, identity.clone(), Box::new(log))?;
+                let edits = first_edits(&replica.snapshot())?;
+                Ok(replica.commit_edits(edits, clock::now()).map(drop)?)
+            })?;
+        let open = OpenWorkspace::new(dir, opened, self.context.clone())
+            .map_err(|err| CommandError::StoredUnopened(err.to_string()))?;
         self.open_workspaces.insert(workspace, open);
         self.start_networks().await;
         Ok(NewRecoveryCode { workspace, text: founding.recovery })
@@ -84,7 +95,7 @@ impl NodeActor {
         source.read_all_reviews()?;
         let old = source.read_fully(Replica::snapshot)?;
         let me = old.own_member().ok_or(Refusal::NotAdmitted)?;
-        let code = self.create_workspace(name, &me.name, device).await?;
+        let code = self.create_workspace(name, &me.name, device, None).await?;
         let open = self.open_workspace(code.workspace)?;
         let copied = open.write(|it| it.continue_from(&old, clock::now()));
         if copied.is_err() {

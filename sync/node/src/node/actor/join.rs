@@ -187,7 +187,7 @@ impl NodeActor {
     ) -> Result<(), CommandError> {
         let dir = WorkspaceDir::new(&self.context.options.data_dir, id);
         if let Entry::Vacant(entry) = self.open_workspaces.entry(id) {
-            let opened = opening::create_workspace(&dir, identity, first)?;
+            let opened = opening::create_workspace(&dir, identity, first, |_, _| Ok(()))?;
             entry.insert(OpenWorkspace::new(dir, opened, self.context.clone())?);
         }
         self.remove_key_copies();

@@ -10,11 +10,12 @@ use zeroize::Zeroizing;
 
 use super::OpenWorkspace;
 use crate::{
-    format::keys::identity::RecoverySecret,
+    format::keys::identity::{Identity, RecoverySecret},
     node::{
         command::CommandError,
         local_values,
         state::{SafetyState, SafetyStep},
+        workspace_dir::WorkspaceDir,
     },
     replica::{CodeAccess, Replica},
     store::{KeyProtection, folder},
@@ -81,11 +82,7 @@ impl OpenWorkspace {
 
     /// Stores `code` under the local key. Durable on return.
     pub(in crate::node) fn keep_recovery_code(&mut self, code: &str) -> Result<(), CommandError> {
-        let key = self.replica.identity().local_key();
-        let path = self.dir.recovery_code_path();
-        let sealed = local_values::seal_value(&key, CODE, code.as_bytes());
-        let written = sealed.and_then(|it| folder::write_durably(&path, &it));
-        written.map_err(|source| CommandError::DataDir { path, source })?;
+        write_recovery_code(&self.dir, self.replica.identity(), code)?;
         self.read_precautions();
         self.has_changed = true;
         Ok(())
@@ -116,4 +113,16 @@ impl OpenWorkspace {
             tracing::warn!(%err, "a replaced recovery code can't be erased");
         }
     }
+}
+
+/// Keeps `code` in `dir`, sealed under the device's key.
+pub(in crate::node) fn write_recovery_code(
+    dir: &WorkspaceDir,
+    identity: &Identity,
+    code: &str,
+) -> Result<(), CommandError> {
+    let path = dir.recovery_code_path();
+    let sealed = local_values::seal_value(&identity.local_key(), CODE, code.as_bytes());
+    let written = sealed.and_then(|it| folder::write_durably(&path, &it));
+    written.map_err(|source| CommandError::DataDir { path, source })
 }
