@@ -1,4 +1,4 @@
-// The page for the board. `app/report/src/page/height.rs` estimates its height.
+// The page for the board.
 #let ink = rgb("#1d1e21")
 #let muted = rgb("#60646b")
 #let hair = rgb("#e2e2dd")
@@ -30,7 +30,10 @@
   tick: text(fill: rgb("#1c7a45"), weight: 600, "✓"),
 )
 
-#let remarks(lines) = for (lead, words) in lines { v(5pt); par(text(weight: 600, lead) + " " + words) }
+#let paragraphs(all, gap) = for it in all {
+  v(gap)
+  par(text(weight: 600, fill: if it.is_alert { alert } else { ink }, it.lead) + " " + it.text)
+}
 
 #let marked-list(it) = {
   caption(it.heading)
@@ -39,43 +42,53 @@
   block(above: 5pt, grid(columns: (14pt, 1fr), row-gutter: 3pt, ..lines.flatten()))
 }
 
-#let decision((label, first, rest)) = block(width: 100%, fill: rgb("#e9edfb"), radius: 5pt, inset: (x: 12pt, y: 9pt), above: 11pt, {
+#let decision((label, first, rest)) = block(width: 100%, fill: rgb("#e9edfb"), radius: 5pt, inset: (x: 12pt, y: 7pt), above: 9pt, breakable: false, {
   line-of(label, size: 9pt, fill: accent)
   line-of(first, size: 12pt, weight: 600)
   line-of(rest, size: 10pt)
 })
 
+// Whether a text is too long to be kept on one page.
+#let is-long(texts) = texts.map(it => it.len() + 60 * it.split("\n").len()).sum(default: 0) > 1800
+
 #let open-rows(it, severities) = {
-  grid(columns: (1fr, auto), align: bottom, caption(it.open_heading), text(fill: muted, it.total))
-  v(5pt)
-  let has(key) = it.rows.any(row => row.at(key) not in (none, ("", "")))
-  let warned((value, warning)) = { line-of(value); line-of(warning, fill: alert) }
-  table(
-    columns: (if has("severity") { 52pt } else { 0pt }, 1fr, 98pt, if has("cost") { 76pt } else { 0pt }),
-    align: (left, left, if has("cost") { left } else { right }, right),
-    stroke: (x, y) => (top: 0.5pt + hair),
-    inset: (x: 0pt, y: 5pt),
-    ..it.rows.map(row => (
-      if row.severity != none { pad(top: 3.4pt, severity(severities.at(row.severity))) },
-      pad(right: 8pt, {
-        line-of(row.title, weight: if row.is_bold { 600 } else { 400 })
-        line-of(row.detail)
-        for work in row.work { line-of(work, size: 9pt, fill: muted) }
-      }),
-      warned(row.due),
-      warned(row.cost),
-    )).flatten(),
-  )
+  block(sticky: true, below: 4pt, grid(columns: (1fr, auto), align: bottom, caption(it.open_heading), text(fill: muted, it.total)))
+  set text(size: 9pt)
+  let has-cost = it.rows.any(row => row.cost != ("", ""))
+  let warned((value, warning)) = {
+    value
+    if value != "" and warning != "" { " · " }
+    text(fill: alert, warning)
+  }
+  for row in it.rows {
+    block(width: 100%, spacing: 0pt, stroke: (top: 0.5pt + hair), inset: (y: 4pt), breakable: is-long((row.text, ..row.work)), grid(
+      columns: (54pt, 1fr),
+      if row.severity != none { pad(top: 3pt, severity(severities.at(row.severity))) } else { line-of(row.label, fill: muted) },
+      {
+        // A long remark takes a second line, and leaves the title its room.
+        let side(pair, least) = context box(width: calc.clamp(measure(warned(pair)).width + 1pt, least, 165pt), par(warned(pair)))
+        grid(
+          columns: (1fr, auto, auto),
+          align: (left, right, right),
+          pad(right: 10pt, line-of(row.title, weight: 600)),
+          side(row.due, 0pt),
+          if has-cost { pad(left: 10pt, side(row.cost, 46pt)) },
+        )
+        line-of(row.text)
+        for work in row.work { line-of(work, fill: muted) }
+      },
+    ))
+  }
   if it.below_rows.len() > 0 { line(length: 100%, stroke: 0.5pt + hair) }
 }
 
 #let board-page(data) = {
   let it = data.page
-  set text(top-edge: 1.04em, bottom-edge: -0.31em)
+  set text(size: 9pt, top-edge: 1.02em, bottom-edge: -0.3em)
   set par(leading: 0pt, spacing: 0pt)
   show heading: it => block(spacing: 0pt, text(size: 11pt, it.body))
-  // The parts share some of the room that is left.
-  let gap = { v(12pt); v(1fr) }
+  // The parts share a little of the room that is left.
+  let gap = { v(9pt); v(0.1fr) }
 
   if data.logo != none {
     block(width: 100%, below: 10pt, align(right, image(data.logo, alt: data.labels.logo, height: 9mm)))
@@ -97,14 +110,13 @@
   if it.essentials.heading == "" { scores } else if it.scores.heading == "" { marked-list(it.essentials) } else {
     grid(columns: (1fr, 173pt), scores, marked-list(it.essentials))
   }
-  if it.rows.len() + it.below_rows.len() > 0 { gap }
-  if it.rows.len() > 0 { open-rows(it, data.severities) }
-  remarks(it.below_rows)
-  for list in it.lists { gap; marked-list(list) }
-  v(4pt)
-  remarks(it.remarks)
-  v(10pt)
-  v(9fr)
+  v(3pt)
+  v(0.05fr)
+  paragraphs(it.above_rows, 2pt)
+  if it.rows.len() > 0 { gap; open-rows(it, data.severities) }
+  paragraphs(it.below_rows, 4pt)
+  v(8pt)
+  v(1fr)
   block(width: 100%, stroke: (top: 0.5pt + hair), inset: (top: 6pt), breakable: false, {
     set text(size: 8pt, fill: muted)
     line-of(it.footnote)

@@ -60,9 +60,6 @@
   else { it.text }
 }
 
-// Whether a text is too long to be kept on one page.
-#let is-long(texts) = texts.map(it => it.len() + 60 * it.split("\n").len()).sum(default: 0) > 1800
-
 #let facts(all, width: 38mm) = table(
   columns: (width, 1fr),
   stroke: none,
@@ -106,7 +103,7 @@
   above: 10pt,
   stroke: (top: 0.5pt + hair),
   inset: (top: 11pt),
-  breakable: is-long(it.fields.map(field => field.at(1))),
+  breakable: it.photos.len() > 2 or is-long(it.fields.map(field => field.at(1))),
   {
     block(sticky: true, below: 6pt, grid(
       columns: (1fr, auto),
@@ -116,7 +113,16 @@
       text(size: 8pt, fill: muted, it.reference),
     ))
     set text(size: 9pt)
-    if it.fields.len() > 0 { facts(it.fields, width: 32mm) }
+    let (seen, rest) = (it.fields.slice(0, it.photos_after), it.fields.slice(it.photos_after))
+    set block(spacing: 0pt)
+    if seen.len() > 0 { facts(seen, width: 32mm) }
+    if it.photos.len() > 0 {
+      pad(left: 32mm, y: 4pt, grid(columns: (1fr, 1fr), gutter: 8pt, ..it.photos.map(photo => block(breakable: false, {
+        image(photo.file, alt: photo.caption, width: photo.width * 0.75pt)
+        block(above: 4pt, text(size: 8pt, fill: muted, photo.caption))
+      }))))
+    }
+    if rest.len() > 0 { facts(rest, width: 32mm) }
   },
 )
 
@@ -207,7 +213,9 @@
 #page(
   margin: (x: 17mm, top: 18mm, bottom: 16mm),
   header: align(if data.cover == none { left } else { right }, box(width: if data.cover == none { 100% } else { 75% }, text(size: 9pt, fill: warm-ink, weight: 600, data.page.notice))),
-  footer: none,
+  footer: context if data.cover == none and counter(page).final().first() > 1 {
+    align(right, text(size: 8pt, fill: muted, counter(page).display("1 / 1", both: true)))
+  },
   if data.cover == none { board-page(data) } else {
     // The page is full, so its heading stands in the margin.
     place(top + left, dy: -8mm, titled(1, 11pt, 0pt, 0pt, true, data.labels.summary))

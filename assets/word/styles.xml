@@ -45,7 +45,7 @@
   </w:style>
   <w:style w:type="paragraph" w:styleId="Toc1">
     <w:name w:val="toc 1"/><w:basedOn w:val="Normal"/><w:qFormat/>
-    <w:pPr><w:spacing w:before="0" w:after="80"/></w:pPr>
+    <w:pPr><w:tabs><w:tab w:val="right" w:leader="dot" w:pos="9638"/></w:tabs><w:spacing w:before="0" w:after="80"/></w:pPr>
   </w:style>
   <w:style w:type="paragraph" w:styleId="ListBullet">
     <w:name w:val="List Bullet"/><w:basedOn w:val="Normal"/><w:qFormat/>
@@ -130,7 +130,8 @@
   </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="SummaryRemark">
     <w:name w:val="Summary Remark"/><w:basedOn w:val="SummaryText"/><w:qFormat/>
-    <w:pPr><w:spacing w:before="120" w:after="0" w:line="237" w:lineRule="exact"/></w:pPr>
+    <w:pPr><w:spacing w:before="80" w:after="0" w:line="225" w:lineRule="exact"/></w:pPr>
+    <w:rPr><w:sz w:val="18"/></w:rPr>
   </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="SummarySmall">
     <w:name w:val="Summary Small"/><w:basedOn w:val="Normal"/><w:qFormat/>

@@ -162,7 +162,7 @@ fn the_blue_buttons_of_a_second_review_put_what_has_collapsed_first() {
         _ => 2,
     });
     mara.follow_blue(&["See the result"]);
-    mara.sees("Worse: Network separation");
+    mara.sees("Rated lower: Network separation");
     mara.sees("36 more subjects are below level 3.");
     mara.follow_blue(&["Finish review", "Sign and finish", "Share"]);
     let plan = mara.plan();

@@ -146,7 +146,7 @@ fn day_of_retests(nora: &mut Consultant) {
     let files = nora.files();
     for text in [files.page, files.report, files.slides] {
         assert!(
-            text.contains("£172,000") && text.contains("Fixed since January: 1 of 7"),
+            text.contains("£172,000") && text.contains("Fixed since January, 1 of 7"),
             "{text}"
         );
     }

@@ -30,6 +30,7 @@ use zip::ZipArchive;
 use crate::{
     ledger::{Covered, SECRET},
     series::RESPONDENT,
+    words,
 };
 
 /// The texts of the files of one review.
@@ -126,6 +127,7 @@ impl Files {
     pub(crate) fn have_the_same_figures(&self, page: &BoardSummary, covered: &Covered<'_>) {
         for text in [&self.page, &self.report, &self.slides] {
             assert!(!text.contains(SECRET), "law 8: {text}");
+            words::no_sentence_is_cut(text);
             assert_has(text, &page.headline);
             assert_has(text, &page.standing.score);
             assert_has(text, &page.fixed.heading);
@@ -136,6 +138,7 @@ impl Files {
         // The report lists the people who took part.
         assert!(!self.page.contains(RESPONDENT) && !self.slides.contains(RESPONDENT), "law 8");
         assert_has(&self.page, &page.total);
+        words::no_stock_sentence_stands_beside_her_words(&self.report, page);
         self.name_the_worst(page);
         self.check_report(covered);
         self.check_chapters(page);
@@ -163,22 +166,27 @@ impl Files {
         }
     }
 
-    /// Law 11, after a page or a slide was cut to its size.
+    /// Laws 11 and 17: the page and the slides have the same rows, whole, and the same falls.
     fn name_the_worst(&self, page: &BoardSummary) {
+        let critical = page.open.iter().filter(|it| it.severity == Some(Severity::Critical));
+        let count = critical.count().max(5).min(page.open.len());
         for text in [&self.page, &self.slides] {
-            let text = text.to_lowercase().replace("&apos;", "'").replace("&amp;", "&");
-            let first = page.open.first().filter(|it| it.finding.is_some()).map(|it| &it.title);
-            for words in
-                first.into_iter().chain(page.gaps.worst.first()).chain([&page.gaps.counted])
-            {
-                assert_has(&text, &words.to_lowercase().chars().take(35).collect::<String>());
+            let text = text
+                .to_lowercase()
+                .replace("&apos;", "'")
+                .replace("&amp;", "&")
+                .replace("&quot;", "\"");
+            let rows = page.open[..count].iter().flat_map(|it| [&it.title, &it.text]);
+            let falls = page.worse.entries.iter().take(5).map(|it| &it.text);
+            for words in rows.chain(falls).chain(&page.gaps.worst).chain([&page.gaps.counted]) {
+                assert_has(&text, words.to_lowercase().trim_end_matches('.'));
             }
         }
     }
 
     fn check_report(&self, covered: &Covered<'_>) {
         for finding in covered.findings.values() {
-            let is_fixed = self.report.contains(&format!("- Finding {}: ", finding.number));
+            let is_fixed = self.report.contains(&format!("Fixed\n\nFinding {} ", finding.number));
             assert_eq!(is_fixed, finding.state == FindingState::Fixed, "law 4: {finding:?}");
         }
         if covered.tasks.is_empty() {

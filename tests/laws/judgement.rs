@@ -13,7 +13,10 @@ use muster_core::{
 use muster_model::snapshot::Workspace;
 use muster_scoring::score::QuestionValue;
 
-use crate::ledger::{Round, Said};
+use crate::{
+    ledger::{Round, Said},
+    words,
+};
 
 /// Holds the law against a review that has just been signed.
 pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&Round>) {
@@ -25,13 +28,17 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
     a_tier_that_rests_on_judgements_says_so(&page, now, &judgements);
     a_judgement_is_no_strength_or_progress(now, &judgements);
     if let Some(before) = before {
+        words::every_fall_is_named_or_counted(&page, now, before);
         silence_fixes_nothing(&PlanView::new(workspace, review, now.ledger.day), now, before);
     }
     if let Some(before) = before.filter(|it| !it.ledger.is_imported) {
         a_rise_by_other_people_is_no_change(&page, now, before);
     }
     let listed = agenda(workspace, review);
-    for id in judgements.iter().filter(|it| now.ledger.decisions[*it].round < now.ledger.round) {
+    for id in judgements
+        .iter()
+        .filter(|id| now.ledger.decisions.get(*id).is_some_and(|it| it.round < now.ledger.round))
+    {
         assert!(listed.iter().any(|(it, state)| *it == id && state.is_pending()), "law 13: {id}");
     }
 }
@@ -69,6 +76,9 @@ fn a_tier_that_rests_on_judgements_says_so(
 ) {
     let mut without = now.ledger.clone();
     without.decisions.retain(|id, _| !judgements.contains(id));
+    for id in judgements.iter().filter(|it| now.ledger.is_left_to_the_lead(it)) {
+        without.answers.get_mut(id).unwrap().retain(|_, said| *said == Said::DontKnow);
+    }
     let rank = now.outcome.tier.as_ref().filter(|_| now.brief.has_result()).map(|it| it.rank);
     let outcome = without.score();
     let lower = outcome.tier.clone();
@@ -85,7 +95,8 @@ fn a_tier_that_rests_on_judgements_says_so(
             assert!(!now.ledger.framework.has_tier_headline() && score < now.score(), "law 13");
         }
         Some(_) => {
-            let is_unanswered = |id| now.ledger.chosen(id).is_empty();
+            let is_unanswered =
+                |id| now.ledger.chosen(id).is_empty() || now.ledger.is_left_to_the_lead(id);
             assert!(judgements.iter().any(is_unanswered), "law 13: enough is known without them");
         }
     }

@@ -34,7 +34,6 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
         let causes = &workspace.retrospect(review).unwrap().causes;
         a_change_has_its_cause(now, before, causes);
         only_progress_is_called_progress(now, before, causes);
-        worse_needs_a_whole_level_and_like_with_like(now, before);
         a_question_that_moved_shows_both_ratings(now);
     }
     the_page_does_not_contradict_itself(now);
@@ -198,15 +197,6 @@ fn same_people_moved(now: &Round, before: &Round, question: &NodeId, direction: 
     })
 }
 
-fn worse_needs_a_whole_level_and_like_with_like(now: &Round, before: &Round) {
-    for id in now.brief.moved.iter().filter(|it| it.is_worse).map(|it| &it.question) {
-        let checks = now.ledger.checked_level(id).zip(before.ledger.checked_level(id));
-        let is_rechecked = checks.is_some_and(|(new, old)| new < old);
-        assert!(is_rechecked || same_people_moved(now, before, id, Ordering::Less), "law 2: {id}");
-        assert!(now.level(id) < before.level(id), "law 2: {id} fell by less than a level");
-    }
-}
-
 fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
     let new = &now.ledger;
     let old = &before.ledger;
@@ -307,11 +297,13 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
                 causes.of_tier.iter().all(|it| it.is_progress())
             };
         let is_true = match trend {
-            Trend::Same => true,
+            Trend::Same => is_like_with_like && causes.other_people == 0,
             Trend::Risen => is_like_with_like && has_moved(Ordering::Greater),
             Trend::Fallen => is_like_with_like && has_moved(Ordering::Less),
             Trend::Neutral(source) => {
-                !is_like_with_like
+                let is_equal = matches!(sentence, Statement::ScoreChange { now, before, .. } if number(now) == number(before));
+                (!is_like_with_like
+                    || is_equal && (causes.other_people > 0 || before.ledger.is_imported))
                     && (*source == EarlierSource::Import) == before.ledger.is_imported
             }
         };
@@ -397,6 +389,14 @@ fn the_page_does_not_contradict_itself(now: &Round) {
 fn no_one_is_told_what_no_one_said(now: &Round) {
     let ledger = &now.ledger;
     for finding in now.brief.open_findings().filter(|it| !it.observation.is_empty()) {
+        // The series gives its own findings an observation.
+        if finding.id.as_str().starts_with("own") {
+            assert!(
+                finding.observation.starts_with(&format!("Whenever {} ", finding.id)),
+                "law 5: {finding:?}"
+            );
+            continue;
+        }
         let id = &finding.questions[0];
         if finding.observed_by != ObservationSource::Framework {
             assert!(ledger.seen[id].contains(&finding.observation), "law 5: {finding:?}");

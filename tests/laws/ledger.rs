@@ -321,7 +321,15 @@ impl Round {
     /// Returns the questions whose ratings are the lead's judgement.
     pub(crate) fn judgements(&self) -> BTreeSet<NodeId> {
         let unsupported = self.ledger.unsupported.iter();
-        unsupported.filter(|it| self.outcome.questions[*it].how.is_agreed()).cloned().collect()
+        let agreed = unsupported.filter(|it| self.outcome.questions[*it].how.is_agreed());
+        let alone = self.outcome.questions.iter().filter(|(id, it)| {
+            let is_outranked =
+                self.ledger.checks.contains_key(*id) || self.ledger.kept_ratings.contains_key(*id);
+            let is_rated = it.option.is_some()
+                || it.value == QuestionValue::NotApplicable && it.not_applicable > 0;
+            is_rated && !is_outranked && !it.how.is_agreed() && self.ledger.is_left_to_the_lead(id)
+        });
+        agreed.chain(alone.map(|(id, _)| id)).cloned().collect()
     }
 
     pub(crate) fn score(&self) -> Option<&Exact> {

@@ -1,7 +1,7 @@
 //! The laws of a true result, held against random series of reviews.
 //!
 //! 1. If nothing changed, no change is reported. Time alone never raises a rating.
-//! 2. A direction needs like with like.
+//! 2. “Up”, “better” and “same” need like with like.
 //! 3. No claim outranks a check.
 //! 4. Every count, total and date is the same wherever it appears.
 //! 5. Nothing is printed that no person said.
@@ -16,6 +16,9 @@
 //! 15. Nothing done after a signature changes the signed report. An output that differs from it says
 //!     that it is an update.
 //! 16. No check is lost or borrowed.
+//! 17. Every subject that fell by a whole level is named or counted as rated lower.
+//! 18. A person's sentence is printed whole or not at all, and no stock sentence describes the same
+//!     thing beside it.
 //!
 //! Law 14, that no answer is recorded unless its person gave or confirmed it, is in
 //! `acceptance/intake/confirmed_answers.rs`.
@@ -48,6 +51,7 @@ mod record;
 mod series;
 mod statements;
 mod steps;
+mod words;
 mod worst;
 
 use std::{

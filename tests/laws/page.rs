@@ -203,7 +203,7 @@ fn fixes_are_counted_and_have_no_day(page: &BoardSummary, shown: &Round, covered
         FindingState::Accepted => it.opened_after <= then && it.changed_after > then,
         FindingState::Open => it.opened_after <= then,
     };
-    let tally = format!(": {fixed} of {}", covered.findings.values().filter(is_counted).count());
+    let tally = format!(", {fixed} of {}", covered.findings.values().filter(is_counted).count());
     let is_right = page.fixed.heading.ends_with(&tally) || shown.ledger.is_imported;
     assert!(fixed == 0 || is_right, "law 9: {}, not{tally}", page.fixed.heading);
     let of_tasks = covered.tasks.iter().filter_map(|it| it.state.closed_on());

@@ -1,4 +1,4 @@
-//! The board summary fits one sheet and 300 words, in English and German.
+//! The board summary on paper, in English and German.
 //!
 //! `MUSTER_PAGES` names a folder for the files. `tests/system/reports.sh` measures their type, and
 //! opens those for Word.
@@ -34,14 +34,20 @@ use muster_scoring::{
     },
     framework::{Framework, shipped_frameworks},
 };
-use muster_world::{NOW, World};
+use muster_world::{NOW, World, rng::SeededRng};
 
-use crate::series::FACILITATOR;
+use crate::{series::FACILITATOR, words};
 
 const COST: &str = "1234567 CHF";
 
-/// Typesets the page of `review`, and counts its words. Returns the English one as Markdown.
-pub(crate) fn check_fit(workspace: &Workspace, review: ReviewId, today: Date) -> String {
+/// Typesets the page of `review`, which may take `most` sheets. Returns the English one as
+/// Markdown.
+pub(crate) fn check_fit(
+    workspace: &Workspace,
+    review: ReviewId,
+    today: Date,
+    most: usize,
+) -> String {
     let review = &workspace.reviews[&review];
     let source =
         ReportSource { workspace, review, framework: workspace.framework_of(review).unwrap() };
@@ -60,17 +66,15 @@ pub(crate) fn check_fit(workspace: &Workspace, review: ReviewId, today: Date) ->
             )
             .unwrap();
         }
-        let words = text.split_whitespace().filter(|it| it.contains(char::is_alphanumeric)).count();
-        assert!(
-            pdf.counts.pages == Some(1) && words <= 300,
-            "{:?} pages, {words} words: {text}",
-            pdf.counts.pages
-        );
+        assert!(pdf.counts.pages <= Some(most), "{:?} pages: {text}", pdf.counts.pages);
+        words::no_sentence_is_cut(&text);
         text
     });
-    if let Some((above, strengths)) = english.split_once("### What works") {
-        let mut ticked = strengths.lines().filter(|it| it.starts_with("- ✓"));
-        assert!(ticked.all(|it| above.lines().all(|line| line != it)), "repeated: {english}");
+    if let Some(strengths) = english.lines().find_map(|it| it.strip_prefix("**What works:** ")) {
+        assert!(
+            strengths.split("; ").all(|it| !english.contains(&format!("✓ {it}\n"))),
+            "repeated: {english}"
+        );
     }
     english
 }
@@ -102,7 +106,7 @@ fn crowded_review(framework: &Arc<Framework>, words: &str) -> (Workspace, Review
         let fields = vec![
             FindingEntry::Title(text(110)),
             FindingEntry::Consequence(text(400)),
-            FindingEntry::Severity(Severity::Critical),
+            FindingEntry::Severity(if number < 6 { Severity::Critical } else { Severity::High }),
         ];
         commit(&mut world, &ChangeFinding { review, id: id.clone(), entries: fields });
         entries.extend(
@@ -128,7 +132,7 @@ fn crowded_review(framework: &Arc<Framework>, words: &str) -> (Workspace, Review
 }
 
 #[test]
-fn forty_findings_with_long_names_are_listed_or_counted_on_one_page() {
+fn forty_findings_with_long_names_are_listed_or_counted() {
     let samples = [
         "Wasserstraßenverwaltung Mecklenburg-Vorpommern ",
         "No one is on call at night ",
@@ -136,19 +140,47 @@ fn forty_findings_with_long_names_are_listed_or_counted_on_one_page() {
     ];
     for (framework, words) in shipped_frameworks().iter().zip(samples.iter().cycle()) {
         let (workspace, review) = crowded_review(framework, words);
-        let page = check_fit(&workspace, review, NOW.date().plus_months(14).unwrap());
+        let page = check_fit(&workspace, review, NOW.date().plus_months(14).unwrap(), 4);
         let open =
             Brief::new(&workspace, &workspace.reviews[&review]).unwrap().open_findings().count();
         let listed = page.matches("| **").count();
         let rows = page.lines().filter(|it| it.contains("| **"));
         let late = rows.filter(|it| it.contains(" overdue")).count();
         let rest = page.lines().find(|it| it.starts_with("**Also open:**")).unwrap();
-        let named = rest.matches("(critical").count();
+        let named = rest.matches("(high").count();
         let named_late = rest.matches(" overdue)").count();
         let cost = COST.parse().unwrap();
         let cost = format_sums(&CostTotal::new(vec![Some(&cost); 40 - late]));
         let [more, delayed] = [open - listed - named, 40 - late - named_late];
         let counted = format!("and {more} more in the report, {delayed} delayed · {cost}");
-        assert!(listed > 0 && named > 0 && rest.ends_with(&counted), "{counted}: {page}");
+        assert!(
+            page.lines().filter(|it| it.starts_with("| ")).all(|it| !it.contains('…')),
+            "{page}"
+        );
+        assert!(listed >= 6 && named > 0 && rest.ends_with(&counted), "{counted}: {page}");
+    }
+}
+
+#[test]
+fn with_nothing_typed_a_second_review_of_the_default_framework_is_one_sheet() {
+    let framework = &shipped_frameworks()[0];
+    for seed in 0..6 {
+        let mut world = World::from_seed(seed, FACILITATOR, Arc::clone(framework));
+        let mut rng = SeededRng::new(seed);
+        let mut play = |world: &mut World| {
+            let review = world.open_review(Secrecy::Open);
+            let answers = framework.questions().into_iter().filter_map(|it| {
+                let levels: Vec<_> = framework.scale_of(it)?.levels().collect();
+                let level = levels[usize::try_from(rng.next_number() % 4).unwrap()].id.clone();
+                Some((it.id.clone(), Some(Answer::new(AnswerValue::Option(level)))))
+            });
+            world.edit(FACILITATOR, Edit::Answer { review, answers: answers.collect() }).unwrap();
+            review
+        };
+        let first = play(&mut world);
+        world.edit(FACILITATOR, Edit::CloseReview(first)).unwrap();
+        let second = play(&mut world);
+        let page = check_fit(&world.snapshot(FACILITATOR), second, NOW.date(), 1);
+        assert!(page.matches("| **").count() == 5 && page.contains("Rated lower:"), "{page}");
     }
 }

@@ -240,7 +240,7 @@ impl Series {
             let review = &workspace.reviews[&round.review];
             assert_eq!(muster_core::brief::list_differences(&workspace, review), [""; 0]);
         }
-        paper::check_fit(&workspace, last, self.ledger.day);
+        paper::check_fit(&workspace, last, self.ledger.day, 2);
     }
 
     fn note_event(&mut self, step: &str) {

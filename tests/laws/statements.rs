@@ -256,7 +256,7 @@ fn fits_direction(trend: Trend, direction: Ordering) -> bool {
         Trend::Same => direction.is_eq(),
         Trend::Risen => direction.is_gt(),
         Trend::Fallen => direction.is_lt(),
-        Trend::Neutral(_) => direction.is_ne(),
+        Trend::Neutral(_) => true,
     }
 }
 

@@ -6,7 +6,7 @@
 # Needs all that tests/system/cities.sh needs. Screenshots land in .ci/out.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-.ci/packages.sh xvfb xauth xdotool imagemagick libgl1-mesa-dri libegl1 libxkbcommon-x11-0 dbus at-spi2-core libglib2.0-bin python3-pyatspi faketime dunst
+.ci/packages.sh iproute2 nftables openssl xvfb xauth xdotool imagemagick libgl1-mesa-dri libegl1 libxkbcommon-x11-0 dbus at-spi2-core libglib2.0-bin python3-pyatspi faketime dunst
 . tests/system/cities.sh
 
 for it in "${!relays[@]}"; do start_relay "$it"; done

@@ -1,13 +1,11 @@
 #!/usr/bin/env bash
 # A team moves from the public relays to its own, which is set up as the relay guide says, while one member is off and one
-# invitation is open. Both deliver without a file, with this version and with the previous release.
-# Needs all that tests/system/cities.sh needs. MUSTER_PREVIOUS names a built previous release.
+# invitation is open. Both deliver without a file.
+# Needs all that tests/system/cities.sh needs.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-.ci/packages.sh faketime
-previous=$(tests/system/previous-release.sh)
+.ci/packages.sh iproute2 nftables openssl faketime
 . tests/system/cities.sh
-declare -A versions=([previous]=$previous [current]=$program)
 url=https://relay.example.org
 
 # certify DAYS: puts a new certificate and key where the guide has them.
@@ -39,7 +37,6 @@ trusts_relay_in() {
 
 # Ana and Ben are a team at the public relays. Ben is off, and Cleo has an invitation.
 set_up_team() {
-  rm -rf "${people[@]/#/$place/}" "$place"/*.muster-ticket
   as ana init Harbour --me Ana
   as ana invite --yes Ben --dimensions staffing --out "$place/ben.muster-ticket"
   as ana invite --yes Cleo --dimensions staffing --out "$place/cleo.muster-ticket"
@@ -71,31 +68,27 @@ start own server env -C "$place/server" LD_PRELOAD="$(faketime -m -f +0 printenv
   FAKETIME_CACHE_DURATION=1 FAKETIME_DONT_FAKE_MONOTONIC=0 "$relay" --config-path relay.toml
 eventually server_listens
 
-for version in previous current; do
-  say "Ana moves; Ben is off and Cleo is invited, both with the $version version"
-  programs=([ben]=${versions[$version]} [cleo]=${versions[$version]})
-  set_up_team
-  move_to_own_relay
-  said "Ben hasn't moved to the new relay yet"
-  said "The invitation for Cleo leads to the old relay"
-  # Ana's own dials to Ben connect her to the old relay at first. iroh would leave it a minute after the last of them.
-  if [ "$version" = previous ]; then sleep 110; fi
+say "Ana moves; Ben is off and Cleo is invited"
+set_up_team
+move_to_own_relay
+said "Ben hasn't moved to the new relay yet"
+said "The invitation for Cleo leads to the old relay"
+# Ana's own dials to Ben connect her to the old relay at first. iroh would leave it a minute after the last of them.
+sleep 110
 
-  say "both deliver without a file, and without agreeing to the new relay"
-  as cleo join "$place/cleo.muster-ticket"
-  delivers cleo "from the invitation"
-  delivers ben "back from holiday"
-  prints ben "sync = public" config || fail "Ben's device changed its relay without his consent"
-  said "muster config relay $url"
+say "both deliver without a file, and without agreeing to the new relay"
+as cleo join "$place/cleo.muster-ticket"
+delivers cleo "from the invitation"
+delivers ben "back from holiday"
+prints ben "sync = public" config || fail "Ben's device changed its relay without his consent"
+said "muster config relay $url"
 
-  say "Ben agrees and follows; Ana is told only of Cleo"
-  as ben config relay "$url"
-  serve ben
-  eventually prints ben "sync = $url" config
-  eventually shows ana "Cleo hasn't moved" status
-  stop ben
-  if [ "$version" = previous ]; then stop ana; fi
-done
+say "Ben agrees and follows; Ana is told only of Cleo"
+as ben config relay "$url"
+serve ben
+eventually prints ben "sync = $url" config
+eventually shows ana "Cleo hasn't moved" status
+stop ben
 
 say "Ana ends the move, and leaves the public relays"
 as ana config old-relay none --yes

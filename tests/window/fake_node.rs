@@ -178,7 +178,14 @@ impl FakeNodeState {
             || self.answer(|_, Run(it): Run<ShareReport>| {
                 let report = make_report(it.source(), &it.options, it.format).unwrap();
                 std::fs::write(it.file.as_ref().unwrap(), &report.bytes).unwrap();
-                ReportWritten { report, has_template: false, version: None, unrecorded: None }
+                ReportWritten {
+                    report,
+                    has_template: false,
+                    version: None,
+                    unrecorded: None,
+                    unusable_photos: Vec::new(),
+                    files: None,
+                }
             })
             || self.answer(|node, Run(it): Run<SavePlan>| {
                 let plan =

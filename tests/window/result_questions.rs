@@ -170,7 +170,7 @@ fn a_dimension_unfolds_into_its_questions_with_last_time_and_the_weakest_in_deta
     assert!(shows(&window, "2 answers, from 1 to 3"));
     assert!(shows(&window, "Level 1, Ad hoc") && shows(&window, "Next step"));
     assert!(shows_text(&window, "2 → 1 ("), "the change of the funding");
-    assert!(shows(&window, "Better") && shows(&window, "Worse"));
+    assert!(shows(&window, "Better") && shows(&window, "Rated lower"));
     assert!(shows(&window, "Lack of leadership and staff"), "the barrier");
     press_anywhere(&mut window, "Show Executive oversight");
     assert!(shows_text(&window, "formal executive oversight of security: 50"));

@@ -40,7 +40,7 @@ use muster_model::{
     snapshot::{Review, Workspace, basis::QuestionCounts, visible::Seal},
 };
 use muster_scoring::{
-    framework::Framework,
+    framework::{Framework, RulePlace},
     score::{ReviewOutcome, ScoringInputs},
 };
 use serde::Serialize;
@@ -69,8 +69,8 @@ pub use self::{
     wording::{BriefFinding, ObservationSource},
 };
 pub(crate) use self::{
-    examination::lacks_rating, explanation::name_some, fix_title::first_sentence,
-    scores::format_score, statement::join_counts, wording::describe_findings,
+    examination::lacks_rating, explanation::name_some, scores::format_score,
+    statement::join_counts, wording::describe_findings,
 };
 
 /// A result in the order in which it is read. Texts and lists are empty where there is nothing to
@@ -114,7 +114,7 @@ pub struct Brief {
     pub recalculation: String,
     /// The facilitator's own words.
     pub summary: String,
-    /// The facilitator's words on single dimensions.
+    /// The facilitator's words on single dimensions, and her own sections.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub paragraphs: BTreeMap<NodeId, String>,
     /// The worst first.
@@ -236,7 +236,11 @@ impl Brief {
         let framework = now.framework;
         let ranked = review.standings_for_findings(framework);
         let (scores, details) = scores::score_tables(&source);
-        let explanation = Explanation::new(now, &ranked);
+        let reliance = examination::describe_reliance(&source);
+        let mut explanation = Explanation::new(now, &ranked);
+        if reliance.is_none() && missed_tier(now, &explanation).is_none() {
+            explanation.meaning = describe_tier(now).unwrap_or_default();
+        }
         let (peers, peer_sources) = context::compare_with_peers(now, &ranked);
         Some(Self {
             subtitle: subject::describe_subject(workspace, now),
@@ -245,14 +249,14 @@ impl Brief {
             change: change::describe_change(&source),
             coverage: examination::describe_coverage(&source),
             basis: examination::describe_basis(&source),
-            reliance: examination::describe_reliance(&source),
+            reliance,
             note: write_note(now, &explanation),
             missed_tier: missed_tier(now, &explanation).map(str::to_owned),
             new_rule: edition::describe_new_rule(&source).unwrap_or_default(),
             unrated_beside_top: examination::name_unrated_beside_top(now).unwrap_or_default(),
             recalculation: describe_recalculation(workspace, review).unwrap_or_default(),
             summary: workspace.written_summary(review).map_or_default(|it| it.text),
-            paragraphs: written_paragraphs(workspace, review),
+            paragraphs: workspace.written_paragraphs(review),
             essentials: examination::list_essentials(now, &ranked),
             overall: OverallScore::new(&source),
             scores,
@@ -343,10 +347,10 @@ impl Brief {
     }
 }
 
-fn written_paragraphs(workspace: &Workspace, review: &Review) -> BTreeMap<NodeId, String> {
-    let plan = workspace.plans.get(&review.assessment);
-    let paragraphs = plan.into_iter().flat_map(|it| it.paragraphs(review.id));
-    paragraphs.map(|(dimension, text)| (dimension.clone(), text.clone())).collect()
+fn describe_tier(now: ScoredReview<'_>) -> Option<String> {
+    let rank = now.outcome.tier.as_ref().filter(|_| headline::has_result(now))?.rank;
+    let ladder = now.framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root)?;
+    Some(now.framework.localized(&ladder.rungs.get(rank)?.text).to_owned())
 }
 
 fn missed_tier<'a>(now: ScoredReview<'a>, explanation: &Explanation) -> Option<&'a str> {

@@ -3,6 +3,7 @@
 pub mod crosswalk_reading;
 pub mod export;
 pub mod finish;
+pub mod justifications;
 pub mod overview;
 pub mod page;
 pub mod remarks;

@@ -44,7 +44,7 @@ use muster_base::ids::NodeId;
 use muster_scoring::framework::Framework;
 
 pub use self::{
-    actions::{ActionColumn, ActionRow, StatusWord, all_statuses},
+    actions::{ActionColumn, ActionRow, SUGGESTED, StatusWord, all_statuses},
     doubts::TableDoubt,
     levels::{LevelChoice, MappedValue, SourceScale, means_dont_know, states_other_level},
     mapping::{

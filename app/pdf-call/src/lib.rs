@@ -26,7 +26,7 @@ pub use serde_bytes::ByteBuf;
 /// The hidden argument that starts Muster as the typesetter.
 pub const TYPESETTER_ARGUMENT: &str = "--typesetter";
 
-/// Time limit for typesetting. A report of 600 pages takes four seconds.
+/// Time limit for typesetting and photos. A report of 600 pages takes four seconds.
 const TYPESET_LIMIT: Duration = Duration::from_mins(5);
 /// Time limit for all other calls.
 const SHORT_LIMIT: Duration = Duration::from_secs(30);
@@ -43,6 +43,7 @@ pub enum PdfRequest {
     Typeset(TypesetJob),
     DrawPng(String),
     DrawPage(TypesetJob, usize),
+    ShrinkPhoto(ByteBuf),
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -83,6 +84,14 @@ pub struct DrawnPng {
     pub size: (u32, u32),
 }
 
+/// A photo that is small enough for a report. It is upright, and has no metadata.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Photo {
+    pub jpeg: ByteBuf,
+    /// Width and height, in pixels.
+    pub size: (u32, u32),
+}
+
 /// A page as a picture, about 700 pixels wide.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct DrawnPage {
@@ -115,6 +124,11 @@ pub fn draw_page(job: TypesetJob, index: usize) -> Result<DrawnPage, PdfError> {
 /// Draws an SVG picture with the shipped fonts.
 pub fn draw_png(svg: String) -> Result<DrawnPng, PdfError> {
     call_program(&PdfRequest::DrawPng(svg))
+}
+
+/// Prepares a JPEG, PNG, GIF or WebP file for a report.
+pub fn shrink_photo(file: Vec<u8>) -> Result<Photo, PdfError> {
+    call_program(&PdfRequest::ShrinkPhoto(file.into()))
 }
 
 /// Reads the request in the typesetter, and ends that process as soon as its caller has ended.
@@ -155,10 +169,10 @@ fn own_program() -> io::Result<PathBuf> {
 }
 
 fn call_program<T: DeserializeOwned>(request: &PdfRequest) -> Result<T, PdfError> {
-    let limit = if matches!(request, PdfRequest::Typeset(_) | PdfRequest::DrawPage(..)) {
-        TYPESET_LIMIT
-    } else {
+    let limit = if matches!(request, PdfRequest::FindGlyphs(..) | PdfRequest::DrawPng(_)) {
         SHORT_LIMIT
+    } else {
+        TYPESET_LIMIT
     };
     own_program()
         .map_err(|err| format!("can't be started: {err}"))

@@ -2,6 +2,7 @@
 //! describes how.
 
 mod fonts;
+mod photo;
 mod typeset;
 
 use std::{
@@ -37,6 +38,9 @@ fn answer_request() -> Result<(), Box<dyn Error>> {
         PdfRequest::Typeset(job) => postcard::to_vec(&typeset::typeset(&job)),
         PdfRequest::DrawPng(svg) => postcard::to_vec(&draw_png(&svg)),
         PdfRequest::DrawPage(job, index) => postcard::to_vec(&draw_page(&job, index)),
+        PdfRequest::ShrinkPhoto(file) => {
+            postcard::to_vec(&photo::shrink(&file).map_err(|err| PdfError(err.to_string())))
+        }
     };
     let mut output = io::stdout();
     output.write_all(&reply?)?;

@@ -8,10 +8,10 @@ mod save;
 
 use muster_base::time::Date;
 use muster_core::{
-    plan::{PlanAction, PlanView, dates::site_dates},
+    plan::{PlanAction, PlanFinding, PlanView, dates::site_dates},
     text::{i18n::Locale, labels},
 };
-use muster_formats::answers::sheet;
+use muster_formats::answers::{SUGGESTED, sheet};
 use muster_model::content::action;
 use muster_sync::format::request_book::RequestBook;
 
@@ -59,8 +59,6 @@ pub struct FinishedPlan {
     pub bytes: Vec<u8>,
     /// Number of actions in the file.
     pub actions: usize,
-    /// Number of fixes that the plan only suggests, and that the file therefore lacks.
-    pub suggestions: usize,
 }
 
 /// An action with the finding behind it. The texts are empty where it has none.
@@ -87,21 +85,39 @@ pub(crate) fn list_exported_actions(
         let listed = list.finding_of(action);
         let row =
             listed.and_then(|listed| view.all_findings().find(|it| it.listed.id == listed.id));
-        let finding = row.map(|it| &it.finding);
-        let reason = finding
-            .map(|it| labels::join_filled(&[&it.observation, &it.rating, &it.consequence], "\n"));
         let address = book
             .zip(action.owner.as_ref())
             .map(|(book, it)| book.owner_address(list.newest.id, it));
-        ExportedAction {
-            action: PlanAction::new(workspace, review, action, view.day),
-            finding: finding.map_or_default(|it| it.title.clone()),
-            severity: finding.map_or("", |it| labels::severity(it.severity)),
-            reason: reason.unwrap_or_default(),
-            address: address.unwrap_or_default().to_owned(),
-        }
+        let action = PlanAction::new(workspace, review, action, view.day);
+        ExportedAction::new(action, row, address.unwrap_or_default())
     };
     source.current_actions(view.day).into_iter().map(describe).collect()
+}
+
+impl ExportedAction {
+    fn new(action: PlanAction, row: Option<&PlanFinding>, address: &str) -> Self {
+        let finding = row.map(|it| &it.finding);
+        Self {
+            action,
+            finding: finding.map_or_default(|it| it.title.clone()),
+            severity: finding.map_or("", |it| labels::severity(it.severity)),
+            reason: finding
+                .map_or_default(|it| labels::join_filled(&[&it.sentence, &it.consequence], "\n")),
+            address: address.to_owned(),
+        }
+    }
+}
+
+/// Returns the header, a row for each action, and one for each open finding that has none.
+fn plan_rows(actions: &[ExportedAction], view: &PlanView) -> Vec<Vec<String>> {
+    let unplanned = view.findings.iter().filter_map(|it| {
+        let mut row = table_row(&ExportedAction::new(it.suggestion.clone()?, Some(it), ""));
+        if let [_, _, status, ..] = row.as_mut_slice() {
+            SUGGESTED.clone_into(status);
+        }
+        Some(row)
+    });
+    table_rows(actions).into_iter().chain(unplanned).collect()
 }
 
 /// Makes the file, with the owners' addresses from `book`. Actions are overdue relative to `today`.
@@ -128,9 +144,9 @@ fn write_file(
     let view = PlanView::new(source.workspace, source.review, today);
     let actions = list_exported_actions(source, &view, book);
     let bytes = match format {
-        PlanFormat::Csv => sheet::write_csv(&table_rows(&actions)),
+        PlanFormat::Csv => sheet::write_csv(&plan_rows(&actions, &view)),
         PlanFormat::Xlsx => {
-            let sheet = workbook::WorkbookSheet::of_text("Actions", table_rows(&actions));
+            let sheet = workbook::WorkbookSheet::of_text("Actions", plan_rows(&actions, &view));
             workbook::write_sheets(title, &[sheet])?
         }
         PlanFormat::Ics => {
@@ -139,8 +155,7 @@ fn write_file(
             calendar::write_calendar(&actions, &dates, title).into_bytes()
         }
     };
-    let suggestions = view.findings.iter().filter(|it| it.suggestion.is_some()).count();
-    Ok(FinishedPlan { bytes, actions: actions.len(), suggestions })
+    Ok(FinishedPlan { bytes, actions: actions.len() })
 }
 
 /// Columns of a sheet of actions. The first ones are read by the import, the others are only for

@@ -5,6 +5,7 @@ mod basis;
 mod chapters;
 mod cover;
 mod findings;
+mod own_sections;
 mod page;
 mod people;
 mod roadmap;
@@ -51,25 +52,26 @@ pub(super) fn compose_document(facts: &ReportFacts, options: &ReportOptions) -> 
         cover: is_report.then(|| cover::compose_cover(facts)),
         footer: footer(facts),
         logo: options.logo.clone(),
-        page: page::compose_page(facts, options),
-        sections: if is_report { compose_sections(facts, options.kind) } else { Vec::new() },
+        page: page::compose_page(facts),
+        sections: if is_report { compose_sections(facts, options) } else { Vec::new() },
     }
 }
 
 /// Composes all that follows the summary. A section with nothing to say is left out.
-fn compose_sections(facts: &ReportFacts, kind: ReportKind) -> Vec<DocumentSection> {
+fn compose_sections(facts: &ReportFacts, options: &ReportOptions) -> Vec<DocumentSection> {
     let section = |heading: &str, blocks| DocumentSection {
         heading: heading.to_owned(),
         gauge: None,
         blocks,
     };
-    let mut all = vec![section(tr!("report-section-full-summary"), page::compose_overflow(facts))];
-    if kind == ReportKind::ReportWithSites {
+    let mut all = own_sections::compose_own_sections(facts);
+    if options.kind == ReportKind::ReportWithSites {
         all.push(section(tr!("sites-side-by-side"), sites::compose_sites(facts)));
     }
     all.push(section(tr!("report-section-roadmap"), roadmap::compose_roadmap(facts)));
-    all.push(section(tr!("report-section-findings"), findings::compose_findings(facts)));
+    all.push(section(tr!("report-section-findings"), findings::compose_findings(facts, options)));
     all.extend(chapters::compose_chapters(facts));
+    all.push(section(tr!("brief-peers"), chapters::compose_figures(facts)));
     all.push(section(tr!("report-section-basis"), basis::compose_basis(facts)));
     let statement = applicability::compose_applicability(facts);
     all.push(section(tr!("report-section-applicability"), statement));

@@ -4,10 +4,13 @@
 //! **Invariant:** it contains only text and charts, so that the writers of file formats don't
 //! depend on the model.
 
+use std::sync::Arc;
+
 use muster_core::{
     charts::ChartScene,
     text::{i18n::tr, labels},
 };
+use muster_pdf_call::Photo;
 use muster_scoring::answer::judgement::Severity;
 
 use super::{logo::Logo, page::PrintedPage};
@@ -91,11 +94,26 @@ pub enum Block {
 /// A finding with a labelled paragraph for each of its parts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FindingSheet {
-    pub severity: Severity,
+    /// `None` once it is fixed.
+    pub severity: Option<Severity>,
     pub title: String,
     /// Its number, and the subjects behind it.
     pub reference: String,
     pub fields: Vec<(String, String)>,
+    /// The photos of its checks, each with its caption.
+    pub photos: Vec<(String, Arc<Photo>)>,
+    /// Number of the fields above them.
+    pub photos_after: usize,
+}
+
+impl FindingSheet {
+    /// Returns the label beside its title, with the colours of background and text.
+    pub(crate) fn badge(&self) -> (&'static str, [&'static str; 2]) {
+        match self.severity {
+            Some(it) => (labels::severity(it), severity_colors(it)),
+            None => (tr!("board-fixed"), ["#def2e5", GOOD]),
+        }
+    }
 }
 
 /// Colour of text about something critical or overdue.
@@ -222,6 +240,14 @@ impl DocumentCell {
 }
 
 impl Document {
+    /// Returns the photos of all findings, in order.
+    pub(crate) fn photos(&self) -> impl Iterator<Item = &Photo> {
+        let blocks = self.sections.iter().flat_map(|it| &it.blocks);
+        let sheets =
+            blocks.filter_map(|it| if let Block::Finding(it) = it { Some(it) } else { None });
+        sheets.flat_map(|it| &it.photos).map(|(_, photo)| photo.as_ref())
+    }
+
     /// Returns the headings that the cover lists; none without a cover.
     pub fn contents(&self) -> Vec<&str> {
         let summary = self.cover.as_ref().map(|_| tr!("report-section-summary"));

@@ -31,6 +31,7 @@ use super::{
         Table, severity_colors,
     },
     logo::{LogoKind, picture_size},
+    photos::printed_size,
 };
 
 /// Width between the margins, in twentieths of a point.
@@ -147,7 +148,7 @@ impl WordFile {
                     self.push_text(Style::ListBullet, it);
                 }
             }
-            Block::Facts(all) => self.facts(all, 0),
+            Block::Facts(all) => self.facts(all),
             Block::Aside(text) => self.push_text(Style::Aside, text),
             Block::Finding(it) => self.finding(it),
             Block::Table(table) => self.table(table),
@@ -163,9 +164,19 @@ impl WordFile {
     /// Writes a finding, which stays on one page if it fits.
     fn finding(&mut self, finding: &FindingSheet) {
         let heading = Paragraph::text(Style::Heading2, &format!("{}  ", finding.title));
-        self.push(heading.run(severity_run(finding.severity)));
+        self.push(heading.run(badge_run(finding.badge())));
         self.push(Paragraph::text(Style::Aside, &finding.reference).keep_with_next());
-        self.facts(&finding.fields, finding.fields.len().saturating_sub(1));
+        let table = label_table(&finding.fields, finding.fields.len().saturating_sub(1), |nth| {
+            let photos = finding.photos.iter().filter(|_| nth + 1 == finding.photos_after);
+            let lines = photos.map(|(caption, photo)| {
+                let picture =
+                    self.picture(LogoKind::Jpeg, photo.jpeg.to_vec(), printed_size(photo), caption);
+                let picture = Paragraph::new(Style::Normal).run(picture).keep_with_next();
+                [picture, Paragraph::text(Style::Aside, caption)]
+            });
+            lines.collect()
+        });
+        self.push_table_and_gap(table);
     }
 
     fn chart(&mut self, scene: &ChartScene) -> Result<Run, PdfError> {
@@ -173,17 +184,8 @@ impl WordFile {
         Ok(self.picture(LogoKind::Png, png.bytes.into_vec(), png.size, &scene.describe()))
     }
 
-    /// Writes labels and values. The first `kept` rows stay on the page of the next one.
-    fn facts(&mut self, all: &[(String, String)], kept: usize) {
-        let mut table = WordTable::new(TableStyle::OpenTable, &[LABEL_WIDTH, WIDTH - LABEL_WIDTH]);
-        for (nth, (label, value)) in all.iter().enumerate() {
-            let runs = [Run::text(label).color(MUTED), Run::text(value)];
-            let lines = runs.map(|it| Paragraph::new(Style::Cell).run(it));
-            table.push_row(
-                lines.map(|it| Cell::new([if nth < kept { it.keep_with_next() } else { it }])),
-            );
-        }
-        self.push_table_and_gap(table);
+    fn facts(&mut self, all: &[(String, String)]) {
+        self.push_table_and_gap(label_table(all, 0, |_| Vec::new()));
     }
 
     fn table(&mut self, table: &Table) {
@@ -216,6 +218,27 @@ impl WordFile {
     }
 }
 
+/// Returns a table of labels and values. The first `kept` rows stay on the page of the next one.
+/// `below` returns the pictures that follow a row, each with its caption.
+fn label_table(
+    all: &[(String, String)],
+    kept: usize,
+    mut below: impl FnMut(usize) -> Vec<[Paragraph; 2]>,
+) -> WordTable {
+    let mut table = WordTable::new(TableStyle::OpenTable, &[LABEL_WIDTH, WIDTH - LABEL_WIDTH]);
+    for (nth, (label, value)) in all.iter().enumerate() {
+        let runs = [Run::text(label).color(MUTED), Run::text(value)];
+        let lines = runs.map(|it| Paragraph::new(Style::Cell).run(it));
+        table.push_row(
+            lines.map(|it| Cell::new([if nth < kept { it.keep_with_next() } else { it }])),
+        );
+        for picture in below(nth) {
+            table.push_row([Cell::new([]), Cell::new(picture)]);
+        }
+    }
+    table
+}
+
 fn cell(cell: &DocumentCell, align: CellAlign) -> Cell {
     Cell::new(cell.lines.iter().map(|(style, text)| {
         let run = Run::text(text);
@@ -240,6 +263,9 @@ fn level_marks(position: ScalePosition) -> [Run; 2] {
 }
 
 fn severity_run(severity: Severity) -> Run {
-    let [fill, ink] = severity_colors(severity);
-    Run::text(&format!(" {} ", labels::severity(severity))).size(18).color(ink).fill(fill)
+    badge_run((labels::severity(severity), severity_colors(severity)))
+}
+
+fn badge_run((label, [fill, ink]): (&str, [&str; 2])) -> Run {
+    Run::text(&format!(" {label} ")).size(18).color(ink).fill(fill)
 }

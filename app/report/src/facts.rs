@@ -26,7 +26,6 @@ use muster_core::{
     text::{i18n::tr, labels},
 };
 use muster_model::{
-    content::action::{Routine, offered_routines},
     control::{ReviewState, op::Secrecy},
     snapshot::{Phase, Review, ReviewKind, Workspace},
 };
@@ -57,8 +56,6 @@ pub(super) struct ReportFacts {
     pub(super) sites: Option<SiteComparison>,
     pub(super) values: Vec<CountedValue>,
     pub(super) dimensions: Vec<DimensionFacts>,
-    /// The framework's routines that the plan lacks: title, and interval in months.
-    pub(super) offered_routines: Vec<(String, u8)>,
     pub(super) participants: Vec<Participant>,
     /// Sentences on how the ratings came about.
     pub(super) basis: Vec<String>,
@@ -174,11 +171,6 @@ impl ReportFacts {
             review: review_facts(workspace, review),
             page: brief.as_ref().map(|it| BoardSummary::new(workspace, review, it, today)),
             dimensions: brief.as_ref().map_or_default(|it| chapters::gather_dimensions(source, it)),
-            offered_routines: if brief.is_some() {
-                list_offered_routines(source)
-            } else {
-                Vec::new()
-            },
             brief,
             sites: SiteComparison::new(workspace, review),
             values: gather_values(source),
@@ -221,15 +213,6 @@ impl ReportFacts {
             brief.featured.retain(|it| !it.figure.is_empty());
         }
     }
-}
-
-fn list_offered_routines(source: ReportSource<'_>) -> Vec<(String, u8)> {
-    let ReportSource { workspace, review, framework } = source;
-    let plan = workspace.plans.get(&review.assessment).map(AsRef::as_ref);
-    offered_routines(framework, plan)
-        .into_iter()
-        .map(|it| (framework.localized(&it.text).to_owned(), Routine::from_cadence(it).months))
-        .collect()
 }
 
 pub(super) fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {

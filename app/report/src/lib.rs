@@ -26,6 +26,7 @@ pub mod options;
 pub mod package;
 pub mod page;
 mod pdf;
+pub mod photos;
 pub mod profile;
 mod record;
 pub mod share;
@@ -35,6 +36,8 @@ mod slides;
 pub mod template;
 mod text_fit;
 mod workbook;
+
+use std::collections::BTreeSet;
 
 use muster_base::{
     ids::{MemberId, ReviewId},
@@ -99,6 +102,8 @@ pub struct FinishedReport {
     pub bytes: Vec<u8>,
     /// Counts of its contents.
     pub counts: ReportCounts,
+    /// The characters that a PDF shows as boxes, because this computer has no font for them.
+    pub missing_characters: BTreeSet<char>,
 }
 
 /// Input of a report.
@@ -242,10 +247,12 @@ fn write_report(
     options: &ReportOptions,
     format: ReportFormat,
 ) -> Result<FinishedReport, ReportError> {
+    let mut missing_characters = BTreeSet::new();
     let (bytes, counts) = match format {
         ReportFormat::Pdf => {
             let document = compose_document(source, options);
-            let pdf = pdf::write_pdf(&document)?;
+            let pdf;
+            (pdf, missing_characters) = pdf::write_pdf(&document)?;
             let counts = ReportCounts::of_document(&document);
             (pdf.bytes.into_vec(), ReportCounts { pages: Some(pdf.pages), ..counts })
         }
@@ -273,7 +280,7 @@ fn write_report(
             (json::write_json(&record)?, ReportCounts::of_record(&record))
         }
     };
-    Ok(FinishedReport { bytes, counts })
+    Ok(FinishedReport { bytes, counts, missing_characters })
 }
 
 /// Collects the facts of a deliverable.

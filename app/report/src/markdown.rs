@@ -1,6 +1,7 @@
 //! A document as Markdown. Charts are described in text.
 
-use muster_core::result::page::Mark;
+use data_encoding::BASE64;
+use muster_core::result::page::{Mark, PageParagraph};
 use muster_core::text::{i18n::tr, labels};
 
 use super::{
@@ -50,6 +51,7 @@ fn write_page(out: &mut String, page: &PrintedPage, heading: &str) {
     }
     write_list(out, &page.scores);
     write_list(out, &page.essentials);
+    write_remarks(out, &page.above_rows);
     if !page.rows.is_empty() {
         write_line(
             out,
@@ -60,27 +62,24 @@ fn write_page(out: &mut String, page: &PrintedPage, heading: &str) {
         }
     }
     write_remarks(out, &page.below_rows);
-    for list in &page.lists {
-        write_list(out, list);
-    }
-    write_remarks(out, &page.remarks);
     write_line(out, "\n---");
     write_paragraph(out, "", &page.footnote);
     write_paragraph(out, "", &page.frame.signature);
 }
 
-fn write_remarks(out: &mut String, remarks: &[[String; 2]]) {
-    for [lead, text] in remarks {
-        write_paragraph(out, &format!("**{lead}** "), text);
+fn write_remarks(out: &mut String, remarks: &[PageParagraph]) {
+    for it in remarks {
+        let line = format!("\n**{}** {}", escape_markdown(&it.lead), escape_markdown(&it.text));
+        write_line(out, line.trim_end());
     }
 }
 
 fn write_row(out: &mut String, row: &PrintedRow) {
-    let severity = row.severity.map_or_default(labels::severity);
+    let severity = row.severity.map_or(row.label.as_str(), |it| labels::severity(it));
     let [due, cost] =
         [&row.due, &row.cost].map(|[value, warning]| labels::join_filled(&[value, warning], ", "));
     let [title, detail, work] =
-        [&row.title, &row.detail, &row.work.join("; ")].map(|it| escape_markdown(it));
+        [&row.title, &row.text, &row.work.join("; ")].map(|it| escape_markdown(it));
     write_line(out, &format!("| {severity} | **{title}** {detail} | {work} | {due} | {cost} |"));
 }
 
@@ -131,12 +130,13 @@ fn write_block(out: &mut String, block: &Block) {
         Block::Facts(all) => write_facts(out, all),
         Block::Aside(text) => write_line(out, &format!("\n*{}*", escape_markdown(text))),
         Block::Finding(it) => {
-            write_block(
-                out,
-                &Block::Heading(format!("{} · {}", it.title, labels::severity(it.severity))),
-            );
+            write_block(out, &Block::Heading(format!("{} · {}", it.title, it.badge().0)));
             write_paragraph(out, "", &it.reference);
             write_facts(out, &it.fields);
+            for (caption, photo) in &it.photos {
+                let [caption, data] = [escape_markdown(caption), BASE64.encode(&photo.jpeg)];
+                write_line(out, &format!("\n![{caption}](data:image/jpeg;base64,{data})"));
+            }
         }
         Block::Table(it) => write_table(out, it),
         Block::Chart(scene) => {

@@ -8,7 +8,7 @@ use muster_formats::slide_template::SlideTemplate;
 use muster_model::snapshot::reports::ReportVersion;
 use muster_system::local_time;
 
-use super::{ReportError, logo::Logo};
+use super::{ReportError, logo::Logo, photos::Photos};
 
 /// Options of a report.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -16,6 +16,8 @@ pub struct ReportOptions {
     pub kind: ReportKind,
     /// The user's logo for the first page.
     pub logo: Option<Logo>,
+    /// The photos of the findings. Without them, a report only names their files.
+    pub photos: Photos,
     /// The user's template for slides, instead of the shipped one.
     pub template: Option<Arc<SlideTemplate>>,
     /// Language of the formats for people. Formats for programs are the same in every language.
@@ -32,6 +34,7 @@ impl Default for ReportOptions {
         Self {
             kind: ReportKind::Report,
             logo: None,
+            photos: Photos::new(),
             template: None,
             language: Locale::English,
             today: local_time::today(),
@@ -76,6 +79,11 @@ impl ReportKind {
             Self::Slides => &[ReportFormat::Pptx],
             Self::Record => &[ReportFormat::Xlsx, ReportFormat::Csv, ReportFormat::Json],
         }
+    }
+
+    /// Returns whether it has a sheet for each finding.
+    pub(crate) fn has_findings_in_full(self) -> bool {
+        matches!(self, Self::Report | Self::ReportWithSites | Self::Package)
     }
 
     /// Returns the kind of a file in `format`, unless the user chooses another.

@@ -142,15 +142,15 @@ impl PackageContents {
         Self { included, missing }
     }
 
-    /// Writes the archive around the finished `report`. It fails if any of the included files can't
-    /// be opened.
+    /// Writes the archive around the finished `report`, and returns it with the paths in it. It
+    /// fails if any of the included files can't be opened.
     pub(crate) async fn write(
         &self,
         node: &NodeHandle,
         source: ReportSource<'_>,
         options: &ReportOptions,
         report: &[u8],
-    ) -> Result<Vec<u8>, CaseError> {
+    ) -> Result<(Vec<u8>, Vec<String>), CaseError> {
         if self.included.is_empty() {
             return Err(Advice::new(tr!("package-empty"), "").into());
         }
@@ -159,28 +159,61 @@ impl PackageContents {
         // effort gains little.
         let format = SimpleFileOptions::default().last_modified_time(DateTime::default());
         let format = format.compression_level(Some(1));
-        for PackageEntry { key, path, .. } in &self.included {
+        let contents = self.with_shared_paths(node, source).await?;
+        let mut paths = Vec::new();
+        for PackageEntry { key, path, .. } in &contents.included {
+            if paths.contains(path) {
+                continue;
+            }
+            paths.push(path.clone());
             let bytes = match key {
                 EntryKey::Report => report.to_vec(),
                 EntryKey::Ratings => {
-                    with_rated_review(source, options, |it| ratings::write_table(it, self))?
+                    with_rated_review(source, options, |it| ratings::write_table(it, &contents))?
                 }
-                EntryKey::Attachment(_, file) => {
-                    let opened = node.open_file(source.workspace.id, *file).await.map_err(|err| {
-                        let why = labels::lower_first(&advice::on_command(&err).headline);
-                        Advice::new(
-                            tr!("package-unopened", file = path, why = why),
-                            tr!("package-unopened-remedy"),
-                        )
-                    });
-                    opened?.bytes
-                }
+                EntryKey::Attachment(_, file) => open_attachment(node, source, *file, path).await?,
             };
             archive.start_file(path.as_str(), format).map_err(|err| to_error(&err))?;
             archive.write_all(&bytes).map_err(|err| to_error(&err.into()))?;
         }
-        Ok(archive.finish().map_err(|err| to_error(&err))?.into_inner())
+        Ok((archive.finish().map_err(|err| to_error(&err))?.into_inner(), paths))
     }
+
+    /// Gives attachments with the same content the path of the first, such as a policy that was
+    /// attached to three checks.
+    async fn with_shared_paths(
+        &self,
+        node: &NodeHandle,
+        source: ReportSource<'_>,
+    ) -> Result<Self, CaseError> {
+        let file_of = |entry: &PackageEntry| entry.attachment.as_ref()?.piece.file_ref();
+        let sizes: Vec<u64> =
+            self.included.iter().filter_map(|it| Some(file_of(it)?.size)).collect();
+        let mut first_paths = BTreeMap::new();
+        let mut contents = self.clone();
+        for entry in &mut contents.included {
+            let may_repeat =
+                |file: &FileRef| sizes.iter().filter(|it| **it == file.size).count() > 1;
+            let Some(file) = file_of(entry).filter(may_repeat) else { continue };
+            let hash = blake3::hash(&open_attachment(node, source, file.id, &entry.path).await?);
+            let first = first_paths.entry(*hash.as_bytes()).or_insert_with(|| entry.path.clone());
+            entry.path.clone_from(first);
+        }
+        Ok(contents)
+    }
+}
+
+async fn open_attachment(
+    node: &NodeHandle,
+    source: ReportSource<'_>,
+    file: FileId,
+    path: &str,
+) -> Result<Vec<u8>, Advice> {
+    let opened = node.open_file(source.workspace.id, file).await.map_err(|err| {
+        let why = labels::lower_first(&advice::on_command(&err).headline);
+        Advice::new(tr!("package-unopened", file = path, why = why), tr!("package-unopened-remedy"))
+    });
+    Ok(opened?.bytes)
 }
 
 fn to_error(err: &ZipError) -> ReportError {
@@ -215,7 +248,7 @@ pub fn list_entries(
 }
 
 /// Runs `work` on the review whose rating the report shows, as its readers may see it.
-fn with_rated_review<R>(
+pub(crate) fn with_rated_review<R>(
     source: ReportSource<'_>,
     options: &ReportOptions,
     work: impl FnOnce(ReportSource<'_>) -> Result<R, ReportError>,

@@ -18,12 +18,14 @@ const TEMPLATE: [&str; 2] = [
     include_str!("../../../assets/report/report.typ"),
 ];
 
-pub(super) fn write_pdf(document: &Document) -> Result<TypesetPdf, ReportError> {
+/// Returns the file, with the characters that no font has.
+pub(super) fn write_pdf(document: &Document) -> Result<(TypesetPdf, BTreeSet<char>), ReportError> {
     typeset_document(document, muster_pdf_call::typeset).map_err(to_error)
 }
 
 pub(super) fn draw_page(document: &Document, index: usize) -> Result<DrawnPage, ReportError> {
-    typeset_document(document, |job| muster_pdf_call::draw_page(job, index)).map_err(to_error)
+    let drawn = typeset_document(document, |job| muster_pdf_call::draw_page(job, index));
+    Ok(drawn.map_err(to_error)?.0)
 }
 
 pub(super) fn to_error(PdfError(why): PdfError) -> ReportError {
@@ -33,15 +35,19 @@ pub(super) fn to_error(PdfError(why): PdfError) -> ReportError {
 fn typeset_document<T>(
     document: &Document,
     call: impl Fn(TypesetJob) -> Result<T, PdfError>,
-) -> Result<T, PdfError> {
+) -> Result<(T, BTreeSet<char>), PdfError> {
     let mut missing = characters_of(document);
     let shipped = muster_pdf_call::find_glyphs(missing.clone(), FontSource::Shipped)?;
     let is_visible =
         |it: char| !it.is_whitespace() && !it.is_control() && !muster_base::names::is_invisible(it);
     missing.retain(|it| !shipped.contains(it) && is_visible(*it));
-    let typeset = |installed: BTreeSet<char>| call(typeset_job(document, &shipped, installed));
+    let typeset = |installed: BTreeSet<char>| {
+        let lacking = &missing - &installed;
+        Ok((call(typeset_job(document, &shipped, installed))?, lacking))
+    };
     if !missing.is_empty() {
-        match muster_pdf_call::find_glyphs(missing, FontSource::Installed).and_then(typeset) {
+        match muster_pdf_call::find_glyphs(missing.clone(), FontSource::Installed).and_then(typeset)
+        {
             Ok(pdf) => return Ok(pdf),
             Err(err) => tracing::warn!(%err, "the fonts of this computer can't be used"),
         }
@@ -76,11 +82,18 @@ fn typeset_job(
     let json = report.to_string();
     let files = logo.into_iter().chain([("report.json", json.as_bytes())]);
     let date = document.date.parse::<Date>().ok().map(Date::parts);
+    let files = files.map(|(name, bytes)| (name.to_owned(), ByteBuf::from(bytes)));
+    let photos = document.photos().enumerate().map(|(nth, it)| (photo_name(nth), it.jpeg.clone()));
     TypesetJob {
         source: TEMPLATE.concat(),
-        files: files.map(|(name, bytes)| (name.to_owned(), ByteBuf::from(bytes))).collect(),
+        files: files.chain(photos).collect(),
         installed_characters: installed,
         identity: format!("{}\n{}\n{}", document.title, document.subtitle, document.footer),
         date: date.map(|(year, month, day)| (year.into(), month, day)),
     }
+}
+
+/// Returns the name under which the template reads the document's `nth` photo.
+fn photo_name(nth: usize) -> String {
+    format!("photo-{nth}.jpg")
 }

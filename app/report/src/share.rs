@@ -1,7 +1,7 @@
 //! The use case that saves a report, the board summary, slides, the package for an auditor or the
 //! record.
 
-use std::{path::PathBuf, sync::Arc};
+use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
 
 use muster_base::{ids::EnvelopeId, time::Date};
 use muster_core::{
@@ -29,6 +29,7 @@ use crate::{
     DrawnPage, FinishedReport, IssuerCode, ReportError, ReportFormat, ReportKind, ReportOptions,
     ReportSource, make_signed_report,
     package::{self, PackageContents, PackageEntry},
+    photos::load_photos,
     profile::{self, ProfileFile},
     template,
 };
@@ -88,6 +89,10 @@ pub struct ReportWritten {
     pub version: Option<(ReportStanding, Date)>,
     /// The reason why it is an update that Muster can't print again.
     pub unrecorded: Option<String>,
+    /// Names of the photos that it can't show.
+    pub unusable_photos: Vec<String>,
+    /// Paths of the files in a package.
+    pub files: Option<Vec<String>>,
 }
 
 impl From<ReportError> for CaseError {
@@ -192,9 +197,18 @@ impl UseCase for ShareReport {
         let mut options = self.options_with_profile()?;
         let (review, chosen) = self.source().choose_version(&options);
         options.version = chosen;
+        let mut unusable_photos = Vec::new();
+        // In Markdown, a photo is pages of code, which don't belong in a terminal.
+        let is_printed = self.format == ReportFormat::Markdown && self.file.is_none();
+        if options.kind.has_findings_in_full() && !is_printed {
+            (options.photos, unusable_photos) = load_photos(node, self.source(), &options).await?;
+        }
         let mut report = make_signed_report(node, self.source(), &options, self.format).await?;
+        let mut files = None;
         if let Some(package) = &self.package {
-            report.bytes = package.write(node, self.source(), &options, &report.bytes).await?;
+            let (bytes, paths) =
+                package.write(node, self.source(), &options, &report.bytes).await?;
+            (report.bytes, files) = (bytes, Some(paths));
         }
         if let Some(path) = &self.file {
             output_files::save_file(path, &report.bytes, self.overwrite)
@@ -220,7 +234,8 @@ impl UseCase for ShareReport {
             // offering it.
             drop(node.note_handouts(self.workspace.id, shared).await);
         }
-        Ok(ReportWritten { report, has_template: options.template.is_some(), version, unrecorded })
+        let has_template = options.template.is_some();
+        Ok(ReportWritten { report, has_template, version, unrecorded, unusable_photos, files })
     }
 
     fn outcome(
@@ -230,10 +245,12 @@ impl UseCase for ShareReport {
         _saved: &[EnvelopeId],
     ) -> Result<Outcome<ReportSaved>, CaseError> {
         let ReportWritten {
-            report: FinishedReport { bytes, counts },
+            report: FinishedReport { bytes, counts, missing_characters },
             has_template,
             version,
             unrecorded,
+            unusable_photos,
+            files,
         } = done;
         let issuer = self.format.is_signed().then(|| IssuerCode::of(self.workspace.device));
         let paths = |all: &[PackageEntry]| all.iter().map(|it| it.path().to_owned()).collect();
@@ -251,13 +268,16 @@ impl UseCase for ShareReport {
             questions: counts.questions,
             answers: counts.answers,
             issuer_code: issuer.map(|it| it.to_string()),
-            files: self.package.as_ref().map(|it| paths(&it.included)),
+            files,
             missing: self.package.as_ref().map(|it| paths(&it.missing)),
             content: bytes,
         };
         let contents = match &facts.files {
             Some(files) => tr!("package-saved", n = files.len()),
-            None if self.options.kind == ReportKind::Page => String::new(),
+            None if self.options.kind == ReportKind::Page => counts
+                .pages
+                .filter(|it| *it > 1)
+                .map_or_default(|n| tr!("report-count-pages", n = n)),
             None => tr!("report-whole", counts = counts.to_string()),
         };
         let version =
@@ -266,6 +286,7 @@ impl UseCase for ShareReport {
         details.retain(|it| !it.is_empty());
         let missing = facts.missing.as_ref().filter(|it| !it.is_empty());
         let missing = missing.map(|it| tr!("package-lacks", n = it.len(), files = it.join(", ")));
+        let photos = Some(unusable_photos).filter(|it| !it.is_empty());
         if has_template {
             details.push(tr!("report-own-template").to_owned());
         }
@@ -275,6 +296,8 @@ impl UseCase for ShareReport {
             warnings: missing
                 .into_iter()
                 .chain(unrecorded.map(|it| tr!("report-update-not-recorded", why = it)))
+                .chain(describe_missing(&missing_characters))
+                .chain(photos.map(|it| tr!("report-photos-unusable", files = it.join(", "))))
                 .collect(),
             follow_up: self.file.clone().map(FollowUp::Open),
             facts,
@@ -282,4 +305,12 @@ impl UseCase for ShareReport {
             recovery_code: None,
         })
     }
+}
+
+/// Names the characters that a PDF lacks; `None` if it has all.
+fn describe_missing(characters: &BTreeSet<char>) -> Option<String> {
+    characters.first()?;
+    let codes: Vec<_> =
+        characters.iter().map(|it| format!("{it} (U+{:04X})", u32::from(*it))).collect();
+    Some(tr!("reports-missing-characters-listed", n = codes.len(), codes = codes.join(", ")))
 }

@@ -4,10 +4,10 @@
 //!
 //! 1. `template` supplies masters and layouts: the shipped ones in `assets/slides/template`, or the
 //!    user's.
-//! 2. `cover`, `charts` and `panels` draw each kind of slide on a `canvas`, as shapes and texts
+//! 2. `cover`, `charts`, `rows` and `panels` draw each kind of slide on a `canvas`, as shapes and texts
 //!    that can be edited.
-//! 3. `text_fit` estimates the size of texts and shortens those that are too long. The notes have
-//!    their full text.
+//! 3. `text_fit` estimates the size of texts, so that a full slide continues on another. Only a
+//!    text that no slide can hold is shortened, and the notes have all of it.
 //! 4. `package` puts all parts and their relationships into the archive.
 //!
 //! **Invariant:** the same deck and template give the same bytes.
@@ -16,13 +16,14 @@
 //! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
 mod canvas;
-mod charts;
+pub(super) mod charts;
 mod cover;
 pub(super) mod deck;
 mod markup;
 mod package;
 mod panels;
 pub(super) mod preview;
+pub(super) mod rows;
 mod template;
 
 use muster_formats::slide_template::{CONTENTS, SlideFrame, SlideTemplate};
@@ -107,8 +108,7 @@ fn lay_out_slide<'a>(
 fn draw_content(canvas: &mut Canvas<'_>, slide: &Slide, footer: &str) {
     match &slide.content {
         SlideContent::Scores(it) => charts::draw_scores(canvas, it),
-        SlideContent::Lists(it) => panels::draw_lists(canvas, it),
-        SlideContent::Findings(cards, rest) => panels::draw_findings(canvas, cards, rest),
+        SlideContent::Rows(it) => rows::draw_rows(canvas, it),
         SlideContent::Plan(it) => charts::draw_plan(canvas, it),
         SlideContent::Decision(it) => panels::draw_decision(canvas, it),
     }

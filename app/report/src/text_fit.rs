@@ -1,4 +1,4 @@
-//! Estimates the space that texts need on a slide or page, and shortens them.
+//! Estimates the space that texts need on a slide, and shortens those that no slide can hold.
 //!
 //! The fonts of a template are unknown, so widths are estimated for a common font, with room for a
 //! wider one.
@@ -44,12 +44,6 @@ pub(super) fn fit_text(text: &str, max_width: i64, max_lines: usize) -> FittedTe
         is_shortened: true,
         breaks_word: whole.breaks_word,
     }
-}
-
-/// Counts the lines of `text` at `width`, in multiples of the font size.
-#[expect(clippy::cast_possible_truncation, reason = "lines are short")]
-pub(super) fn count_lines(text: &str, width: f32) -> usize {
-    if text.is_empty() { 0 } else { wrap_text(text, (width * 100.0) as i64, 1000).lines }
 }
 
 /// Result of wrapping a text.

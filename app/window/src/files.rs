@@ -42,6 +42,11 @@ pub struct FileContent {
     pub bytes: Vec<u8>,
 }
 
+/// Lets the user choose a file, and reads it.
+pub fn open_file(ctx: &Context, title: &str) -> Task<FileContent, String> {
+    open_with(ctx, title, read_small_file)
+}
+
 /// Reads a file that was dropped on the window.
 pub fn read_dropped(ctx: &Context, path: PathBuf) -> Task<FileContent, String> {
     Task::spawn(ctx.clone(), move || Some(read_small_file(&path)))

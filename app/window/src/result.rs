@@ -6,6 +6,7 @@ mod cards;
 pub mod crosswalk_reading;
 pub mod editor;
 mod finish;
+mod justifications;
 mod more;
 mod notices;
 mod questions;
@@ -22,7 +23,7 @@ use muster_core::{
     navigation::screen::Screen,
     next_step::NextStep,
     result::{
-        page::{BoardSummary, FurtherGaps},
+        page::{BoardSummary, FurtherGaps, PageParagraph},
         remarks,
         seal::SealNotice,
         version,
@@ -64,6 +65,7 @@ pub struct ResultState {
     sign_off: sign_off::SignOffState,
     /// Another framework that the result is mapped to.
     crosswalk: crosswalk_reading::CrosswalkState,
+    justifications: justifications::JustificationsState,
     page: PageMemo<(ReviewId, Date), Option<ResultPage>>,
 }
 
@@ -202,17 +204,14 @@ fn draw_signed_findings(ui: &mut Ui, view: &BoardSummary) {
                 " · ",
             ),
         );
-        text::optional(ui, text::body, &item.detail);
+        text::optional(ui, text::body, &item.text);
         text::optional(
             ui,
             text::muted,
-            &labels::join_filled(
-                &[&item.action_with_count(), &item.owner, &item.due, &item.cost],
-                " · ",
-            ),
+            &labels::join_filled(&[&item.describe_work().join("; "), &item.due, &item.cost], " · "),
         );
     }
-    for line in view.revisions().iter().map(|it| it.join(" ")).chain([view.gaps.describe()]) {
+    for line in view.revisions().iter().map(PageParagraph::to_line).chain([view.gaps.describe()]) {
         text::optional(ui, text::body, &line);
     }
 }

@@ -28,9 +28,8 @@ board-more = und { $n } weitere im Bericht
 board-more-late = und { $n } weitere im Bericht, { $late } verzögert
 board-steps = Nächste Schritte
 board-steps-towards = Nächste Schritte zur Stufe { $tier }
-board-fixed = Behoben
-board-fixed-since = Behoben seit { $month }: { $n } von { $of }
-board-worse = Verschlechtert
+board-fixed-since = Behoben seit { $month }, { $n } von { $of }
+board-worse = Niedriger bewertet
 board-accepted = Risiko akzeptiert
 board-measured = Gemessen
 board-figure = { $figure } im { $month }
@@ -80,11 +79,10 @@ board-count-critical = { $n } kritische { $n ->
     [one] Feststellung
    *[other] Feststellungen
 }
-board-too-long = Auf die Seite passen etwa { $n } Wörter. Der Bericht zeigt alles.
 board-met = Erfüllt
 board-not-met = Nicht erfüllt
 board-share-page = Kurzfassung
-board-share-page-about = Auf einer Seite
+board-share-page-about = Das Ergebnis auf einen Blick
 board-share-page-save = Seite speichern
 board-share-slides-about = Für die Sitzung
 board-share-slides-save = Folien speichern
@@ -159,7 +157,6 @@ board-shelved = { $sum } gestrichen
 board-better-than = Besser als zuletzt ({ $last }).
 board-fixed-step = { $title }: ein Schritt erledigt
 board-unrated-again = Nicht neu bewertet, obwohl zuletzt schwach: { $names }.
-board-not-checked = Nicht geprüft.
 board-acceptance-ended = Akzeptanz abgelaufen
 board-withdrawn = Seit der Freigabe zurückgenommen
 board-lowered = Seit der Freigabe herabgestuft
@@ -174,3 +171,20 @@ board-critical-ended = { $n ->
    *[other] { $n } kritische Risiken sind
 } nicht mehr akzeptiert
 board-no-news = { $delay }; keine Nachricht seit { $day }
+board-n-actions = { $n ->
+    [one] eine Maßnahme
+   *[other] { $n } Maßnahmen
+}
+board-plan-covers = { $rest ->
+    [0] Der Plan enthält jeden Schritt zur Stufe { $tier }.
+   *[other] Der Plan enthält { $n } der { $of } Schritte zur Stufe { $tier }.
+}
+board-plan-covers-done = { $n ->
+    [one] Ein Schritt ist erledigt.
+   *[other] { $n } Schritte sind erledigt.
+}
+board-lead-alone = { $n ->
+    [one] Eine
+   *[other] { $n }
+} der bewerteten Fragen hat nur die Leitung beantwortet.
+board-fixed = Behoben

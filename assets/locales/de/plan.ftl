@@ -64,11 +64,6 @@ plan-read-again =
         [one] Geprüft und vollständig: { $n } Maßnahme.
        *[other] Geprüft und vollständig: { $n } Maßnahmen.
     }
-plan-without-suggestions =
-    { $n ->
-        [one] { $n } vorgeschlagene Maßnahme fehlt. Sie kommt hinzu, sobald sie eine zuständige Person oder einen Termin hat.
-       *[other] { $n } vorgeschlagene Maßnahmen fehlen. Sie kommen hinzu, sobald sie eine zuständige Person oder einen Termin haben.
-    }
 plan-saved-as = Gespeichert als { $path }
 plan-not-saved = Der Maßnahmenplan wurde nicht gespeichert
 

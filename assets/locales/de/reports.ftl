@@ -46,11 +46,10 @@ reports-highest = Höchster Wert
 reports-how = Zustandekommen
 reports-inputs-hash = Prüfsumme aller Eingaben
 reports-is-sealed = verborgen
-reports-missing-characters = Schriftzeichen
 reports-missing-characters-listed =
     { $n ->
-        [one] Für { $n } Zeichen hat dieser Computer keine Schrift. Es steht hier als □: { $codes }. Der Bericht in Word enthält es.
-       *[other] Für { $n } Zeichen hat dieser Computer keine Schrift. Sie stehen hier als □: { $codes }. Der Bericht in Word enthält sie.
+        [one] Für ein Zeichen Ihres Textes hat dieser Computer keine Schrift: { $codes }. Im PDF steht dafür □. Ersetzen Sie es, oder speichern Sie für Word.
+       *[other] Für { $n } Zeichen Ihres Textes hat dieser Computer keine Schrift: { $codes }. Im PDF steht dafür □. Ersetzen Sie sie, oder speichern Sie für Word.
     }
 reports-level = Reifegrad
 reports-licence = Lizenz des Rahmenwerks
@@ -223,3 +222,4 @@ reports-ratings-signed-by = Bewertung freigegeben von
 reports-check-with-level = { $check } Festgestellter Reifegrad: { $level }.
 reports-check-retests = Nachprüfung von
 reports-check-withdrawn = Nach dem Durchgang zurückgenommen: { $check }
+reports-trend-imported = importiert

@@ -13,5 +13,4 @@ slides-change = Was sich geändert hat
 slides-scores = Wo wir stehen
 slides-some-dimensions = Das Diagramm zeigt die schwächsten { $n } von { $of } Dimensionen.
 slides-cost-done = davon { $sum } für Erledigtes
-slides-further-findings = Weitere Feststellungen
-slides-revisions = Geänderte freigegebene Feststellungen
+slides-continued = { $title } (Fortsetzung)

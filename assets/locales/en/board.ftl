@@ -28,9 +28,8 @@ board-more = and { $n } more in the report
 board-more-late = and { $n } more in the report, { $late } delayed
 board-steps = Next steps
 board-steps-towards = Next steps towards { $tier }
-board-fixed = Fixed
-board-fixed-since = Fixed since { $month }: { $n } of { $of }
-board-worse = Worse
+board-fixed-since = Fixed since { $month }, { $n } of { $of }
+board-worse = Rated lower
 board-accepted = Risk accepted
 board-measured = Measured
 board-figure = { $figure } in { $month }
@@ -77,11 +76,10 @@ board-count-critical = { $n } critical { $n ->
     [one] finding
    *[other] findings
 }
-board-too-long = The page has room for about { $n } words. The report shows all.
 board-met = Met
 board-not-met = Not met
 board-share-page = Board summary
-board-share-page-about = On one page
+board-share-page-about = The result at a glance
 board-share-page-save = Save the page
 board-share-slides-about = For the meeting
 board-share-slides-save = Save the slides
@@ -156,7 +154,6 @@ board-shelved = { $sum } shelved
 board-better-than = Better than in { $last }.
 board-fixed-step = { $title }: one step done
 board-unrated-again = Not rated again, although weak before: { $names }.
-board-not-checked = Not checked.
 board-acceptance-ended = acceptance ended
 board-withdrawn = Withdrawn since signing
 board-lowered = Severity lowered since signing
@@ -171,3 +168,20 @@ board-critical-ended = { $n ->
    *[other] { $n } critical risks are
 } no longer accepted
 board-no-news = { $delay }; no news since { $day }
+board-n-actions = { $n ->
+    [one] one action
+   *[other] { $n } actions
+}
+board-plan-covers = { $rest ->
+    [0] The plan covers every step to { $tier }.
+   *[other] The plan covers { $n } of the { $of } steps to { $tier }.
+}
+board-plan-covers-done = { $n ->
+    [one] One step is done.
+   *[other] { $n } steps are done.
+}
+board-lead-alone = The lead alone answered { $n ->
+    [one] one
+   *[other] { $n }
+} of the rated questions.
+board-fixed = Fixed

@@ -64,11 +64,6 @@ plan-read-again =
         [one] Checked and complete: { $n } action.
        *[other] Checked and complete: { $n } actions.
     }
-plan-without-suggestions =
-    { $n ->
-        [one] { $n } suggested fix is left out. Give it an owner or a date to include it.
-       *[other] { $n } suggested fixes are left out. Give them an owner or a date to include them.
-    }
 plan-saved-as = Saved as { $path }
 plan-not-saved = The plan was not saved
 

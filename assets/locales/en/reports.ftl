@@ -46,11 +46,10 @@ reports-highest = Highest
 reports-how = How it was agreed
 reports-inputs-hash = Hash of all inputs
 reports-is-sealed = hidden
-reports-missing-characters = Characters
 reports-missing-characters-listed =
     { $n ->
-        [one] This computer has no font for { $n } character. It is shown as □ here: { $codes }. The Word report contains it.
-       *[other] This computer has no font for { $n } characters. They are shown as □ here: { $codes }. The Word report contains them.
+        [one] This computer has no font for one character of your text: { $codes }. The PDF shows it as □. Replace it, or save for Word.
+       *[other] This computer has no font for { $n } characters of your text: { $codes }. The PDF shows them as □. Replace them, or save for Word.
     }
 reports-level = Level
 reports-licence = Licence of the framework
@@ -220,3 +219,4 @@ reports-ratings-signed-by = Ratings signed by
 reports-check-with-level = { $check } Level found: { $level }.
 reports-check-retests = Retest of
 reports-check-withdrawn = Withdrawn after the review: { $check }
+reports-trend-imported = imported

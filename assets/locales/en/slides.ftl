@@ -13,5 +13,4 @@ slides-change = What changed
 slides-scores = Where we stand
 slides-some-dimensions = The chart shows the weakest { $n } of { $of } dimensions.
 slides-cost-done = including { $sum } for finished work
-slides-further-findings = Further findings
-slides-revisions = Signed findings that were revised
+slides-continued = { $title } (continued)

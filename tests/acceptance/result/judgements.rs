@@ -77,8 +77,8 @@ fn a_guess_for_a_silent_colleague_is_no_strength_and_is_asked_about_again() {
     ana.ok(&["agree", "T9", "5"]);
     for title in ["H2", "H3"] {
         for text in outputs(&ana) {
-            assert_says(&text, &["1 of 2 people answered", "One rating is the lead's own"]);
-            assert!(!text.contains("Physical access") && !text.contains("rests on"), "{text}");
+            assert_says(&text, &["1 of 2 people answered", "ratings are the lead's own"]);
+            assert!(!text.contains("Physical access"), "{text}");
         }
         next_review(&ana, title);
         answer_own_questions(&ana);
@@ -88,7 +88,7 @@ fn a_guess_for_a_silent_colleague_is_no_strength_and_is_asked_about_again() {
     // Left undecided, it stands and isn't asked about again in this review.
     ana.ok(&["agree", "T9", "--kind", "left-open"]);
     assert!(!ana.run(&["discuss"]).err.contains("agree T9"));
-    assert_says(&page(&ana), &["One rating is the lead's own"]);
+    assert_says(&ana.ok(&["result", "--question", "T9"]), &["judgement"]);
 }
 
 #[test]
@@ -240,7 +240,8 @@ fn the_leads_own_answer_to_a_colleagues_question_is_a_judgement_too() {
             ana.ok(&["agree", "T7", "5"]);
         }
         let text = page(&ana);
-        assert_says(&text, &["One rating is the lead's own judgement."]);
+        assert_says(&text, &["the lead's own judgement."]);
+        assert_says(&ana.ok(&["result", "--question", "T7"]), &["judgement"]);
         assert!(!text.contains("Network separation"), "{text}");
     }
 }
@@ -366,7 +367,7 @@ fn a_finding_says_so_if_its_rating_is_a_judgement_or_of_a_later_review() {
     answer(&ana, DEFAULT, "me", |it| level_among(it, 3, &[("T5", 1)]));
     ana.ok(&["review", "end", "--yes"]);
     ana.ok(&["agree", "T5", "4"]);
-    assert_says(&export(&ana, "md", &[]), &["Rating: level 4 of 5 (the lead's judgement)."]);
+    assert_says(&export(&ana, "md", &[]), &["**Note**: The lead's"]);
     assert_says(&ana.ok(&["--review", &first, "finding", "list"]), &["Rating in H2: level 4 of 5"]);
     assert!(!export(&ana, "md", &["--review", &first]).contains("level 4 of 5"));
 }

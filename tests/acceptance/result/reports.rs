@@ -13,8 +13,9 @@ mod forgery;
 #[cfg(test)]
 mod notes;
 #[cfg(test)]
-mod package;
+mod own_words;
 #[cfg(test)]
+mod package;
 mod page;
 mod slides;
 

@@ -91,7 +91,7 @@ fn a_second_review_proposes_what_has_collapsed_since_the_first() {
         "One critical finding is open",
         "Held back by Security updates.",
         "starting with security updates",
-        "4 more subjects are below level 3.",
+        "4 more subjects are below level 3",
         "Network separation",
         "Intrusion detection",
     ];
@@ -174,7 +174,7 @@ fn the_page_prints_no_formula_where_it_has_nothing_to_say() {
     let (_temp_dir, ana) = rated("iso-27001-2022", 4, &[("A.8.7", 1)]);
     ana.ok(&["finding", "add", "The lab server is open", "--severity", "high"]);
     let rows = [
-        "| Critical | **Malware protection**  | Suggested: Install centrally managed malware protection",
+        "| Critical | **Malware protection** Reported as not implemented. | Suggested: Install centrally managed malware protection",
         "| High | **The lab server is open**  |  | No plan yet |",
     ];
     assert_says(&page(&ana), &rows);
@@ -218,7 +218,7 @@ fn a_fix_that_rose_by_one_level_stays_fixed_and_one_that_did_not_is_reopened() {
         findings(&ana),
         ["T5 high open", "T7 high open", "T8 critical fixed", "T5 critical fixed"]
     );
-    assert_says(&page(&ana), &[": 2 of 3\n"]);
+    assert_says(&page(&ana), &[", 2 of 3:"]);
 }
 
 #[test]
@@ -319,7 +319,7 @@ fn a_finding_about_several_subjects_is_as_severe_as_the_worst() {
     ana.ok(&["finding", "add", "The basics are neglected", "--about", "M1,T8,T5"]);
     assert_eq!(findings(&ana), ["M1 critical open"]);
     ana.ok(&["finding", "edit", "M1", "--state", "fixed"]);
-    assert_says(&page(&ana), &["- ✓ “The basics are neglected”"]);
+    assert_says(&page(&ana), &[":** “The basics are neglected”"]);
 }
 
 #[test]
@@ -339,7 +339,7 @@ fn a_retest_that_leaves_a_gap_is_one_step_and_no_success() {
         "It lost a week.",
     ]);
     let page = page(&ana);
-    assert_says(&page, &["- ✓ Backup and restore: one step done", "backup and restore (high)"]);
+    assert_says(&page, &[":** Backup and restore: one step done", "backup and restore (high)"]);
     assert!(!page.contains("lost a week"), "{page}");
 }
 

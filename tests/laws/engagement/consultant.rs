@@ -374,7 +374,7 @@ impl Consultant {
     /// Typesets today's page, and checks that it has `phrases`.
     #[track_caller]
     pub(super) fn assert_page(&self, phrases: &[&str]) {
-        let page = paper::check_fit(&self.workspace, self.review().id, self.now.date())
+        let page = paper::check_fit(&self.workspace, self.review().id, self.now.date(), 2)
             .replace('\u{a0}', " ");
         for phrase in phrases {
             assert!(page.contains(phrase), "“{phrase}” is missing:\n{page}");

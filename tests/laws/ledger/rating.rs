@@ -32,10 +32,19 @@ impl Ledger {
         }
     }
 
+    /// Returns whether colleagues were asked `id`, and only the lead answered.
+    pub(crate) fn is_left_to_the_lead(&self, id: &NodeId) -> bool {
+        let answers = self.answers.get(id).into_iter().flatten();
+        let people: Vec<_> =
+            answers.filter(|(_, said)| **said != Said::DontKnow).map(|(by, _)| *by).collect();
+        self.asked.is_some() && self.lead.is_some_and(|it| people == [it])
+    }
+
     fn is_unsupported(&self, id: &NodeId, decision: &Judged<usize>) -> bool {
         let mut answers = self.answers[id].clone();
         answers.retain(|_, said| *said != Said::DontKnow);
-        let own = self.lead.and_then(|it| answers.remove(&it));
+        let own =
+            self.lead.and_then(|it| answers.remove(&it)).filter(|_| !self.is_left_to_the_lead(id));
         let reaches = |said: &Said| said.level() >= Some(decision.value);
         if answers.values().any(reaches) {
             false

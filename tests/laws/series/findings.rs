@@ -19,7 +19,7 @@ use muster_scoring::answer::judgement::{Check, CheckMethod, Severity};
 use super::Series;
 use crate::{
     ledger::{Finding, Judged, Task},
-    list,
+    list, words,
 };
 
 /// The reason for accepting a risk.
@@ -122,8 +122,12 @@ impl Series {
             Some(question) => vec![question.clone()],
             None => Vec::from_iter(self.some_questions(2)),
         };
+        // Titles have 5 to 20 words, and observations 10 to 80.
+        let length = usize::try_from(self.serial).unwrap() * 37;
         let entries = vec![
-            FindingEntry::Title(format!("Gate {id} is open")),
+            FindingEntry::Title(words::write(id.as_str(), 5 + length % 16)),
+            FindingEntry::Observation(words::write(id.as_str(), 10 + length % 71)),
+            FindingEntry::Consequence(words::write(id.as_str(), 10 + length % 23)),
             FindingEntry::Questions(questions.clone()),
         ];
         self.commit(&ChangeFinding { review, id: id.clone(), entries });
@@ -227,7 +231,10 @@ impl Series {
         let check = Check {
             level: self.ledger.levels(question)[level].id.clone(),
             method: [CheckMethod::Tested, CheckMethod::Document][self.rng.below(2)],
-            seen: format!("Sample {}.", self.next_number()),
+            seen: {
+                let number = usize::try_from(self.next_number()).unwrap();
+                words::write(&number.to_string(), 10 + number * 37 % 71) + "."
+            },
             date: self.ledger.day,
             by: self.snapshot().me.unwrap(),
             evidence: Vec::new(),

@@ -213,7 +213,8 @@ pub(crate) fn print_finding(group: &PlanFinding, out: &mut CliOutput) -> Result<
     let mut lines = vec![if finding.state == FindingState::Fixed {
         finding.note.clone()
     } else {
-        finding.statement()
+        let recovery = finding.describe_recovery();
+        join_filled(&[&finding.describe_fault(), recovery.as_ref().unwrap_or(&finding.rating)], " ")
     }];
     lines.extend(finding.details());
     lines.push(finding.describe_acceptance(today));

@@ -27,14 +27,27 @@ pub struct MovedSubject {
     pub subject: String,
     /// The short title alone.
     pub title: String,
-    /// Whether it is a whole level lower, comparing like with like.
+    /// Whether it is a whole level lower, whoever answered.
     pub is_worse: bool,
-    /// Whether it is a whole level higher, in the same way.
+    /// Whether it is a whole level higher, comparing like with like.
     pub is_better: bool,
     /// Numbers or names of its levels.
     pub before: String,
     pub after: String,
+    /// Empty if they would spell out the answers of a person who came or went.
     pub causes: String,
+}
+
+impl MovedSubject {
+    /// Returns both levels, with the causes if they may be named.
+    pub fn describe_levels(&self) -> String {
+        let Self { before, after, causes, .. } = self;
+        if causes.is_empty() {
+            format!("{before} → {after}")
+        } else {
+            format!("{before} → {after} ({causes})")
+        }
+    }
 }
 
 /// The overall result of one review, as a point of the trend.
@@ -49,6 +62,9 @@ pub struct TrendPoint {
     /// Position of the score between the lowest (0) and the highest (1).
     #[serde(skip)]
     pub share: Option<f32>,
+    /// Whether it comes from a table of another tool.
+    #[serde(skip)]
+    pub is_imported: bool,
 }
 
 /// Names a cause of a change.
@@ -105,7 +121,7 @@ fn find_trend(
 ) -> Trend {
     let of_questions = before.causes.clone().for_readers().parts.remove(&Cause::Questions);
     match (direction, like_with_like) {
-        (Ordering::Equal, _) => Trend::Same,
+        (Ordering::Equal, Ordering::Equal) if has_same_basis(before) => Trend::Same,
         _ if replaces_estimate(source) => Trend::Neutral(EarlierSource::OtherQuestions),
         (Ordering::Greater, Ordering::Greater) => Trend::Risen,
         (Ordering::Less, Ordering::Less) => Trend::Fallen,
@@ -116,11 +132,18 @@ fn find_trend(
         (Ordering::Greater, _) if is_raised_by_judgements(source, before) => {
             Trend::Neutral(EarlierSource::BeforeJudgements)
         }
-        _ if before.causes.parts.contains_key(&Cause::People) => {
+        _ if before.causes.parts.contains_key(&Cause::People)
+            || direction.is_eq() && before.causes.other_people > 0 =>
+        {
             Trend::Neutral(EarlierSource::OtherPeople)
         }
         _ => Trend::Neutral(EarlierSource::Review),
     }
+}
+
+/// Returns whether the same people answered both times, so that equal scores mean no change.
+fn has_same_basis(before: &Retrospect) -> bool {
+    before.imported.is_none() && before.causes.other_people == 0
 }
 
 /// Returns whether as many people answered as before, and the choice of questions moved the score
@@ -324,19 +347,20 @@ pub(super) fn moved_subjects(source: &BriefSource<'_>) -> Vec<MovedSubject> {
     let causes = before.causes.clone().for_readers();
     let describe = |question: &Node| {
         let moved = causes.questions.get(&question.id).filter(|it| it.before != it.after)?;
-        if !may_be_named(moved) {
+        let is_worse = &moved.before - &moved.after >= Exact::one();
+        if !is_worse && !may_be_named(moved) {
             return None;
         }
         Some(MovedSubject {
             question: question.id.clone(),
             subject: labels::question_subject(framework, question),
             title: framework.short_title(question).to_owned(),
-            is_worse: moved.direction().is_lt(),
+            is_worse,
             // An older program may have signed a judgement as progress.
             is_better: moved.direction().is_gt() && !source.judgements.contains(&question.id),
             before: labels::format_level(framework, question, &moved.before),
             after: labels::format_level(framework, question, &moved.after),
-            causes: name_causes(moved),
+            causes: if may_be_named(moved) { name_causes(moved) } else { String::new() },
         })
     };
     framework.questions().into_iter().filter_map(describe).collect()
@@ -358,6 +382,10 @@ pub(super) fn trend_points(source: &BriefSource<'_>) -> Vec<TrendPoint> {
             tier: result.tier.as_ref().map(|it| tier_name(framework, it)),
             figure: figure.unwrap_or_else(|| tr!("results-no-value").to_owned()),
             value: value.cloned(),
+            is_imported: std::iter::successors(Some(review), |it| {
+                source.workspace.review_before(it)
+            })
+            .any(|it| it.is_imported() && it.title == result.title),
             share: value.and_then(|score| labels::share_of_range(score, result.range.as_ref())),
         }
     };

@@ -20,7 +20,9 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{Brief, ScoredReview, context, explanation::format_rating, findings, fix_title};
+use super::{
+    Brief, MovedSubject, ScoredReview, context, explanation::format_rating, findings, fix_title,
+};
 use crate::{
     brief::source_numbers,
     text::{i18n::tr, labels},
@@ -64,7 +66,8 @@ pub struct QuestionRating {
     pub level: String,
     /// The framework's description of that level, or else the question.
     pub meaning: String,
-    /// That description alone, if it reads as a statement about the organisation.
+    /// The rating as a statement, marked “Agreed” or “Reported”. Empty if a check gives it, which
+    /// has its own words.
     #[serde(skip)]
     pub sentence: String,
     /// The check or agreement that the rating comes from.
@@ -147,6 +150,7 @@ impl QuestionRating {
 }
 
 struct Describer<'a> {
+    workspace: &'a Workspace,
     now: ScoredReview<'a>,
     before: Option<ScoredReview<'a>>,
     /// The id that each question had in the previous review.
@@ -162,7 +166,7 @@ impl<'a> Describer<'a> {
         let successors = before.map(|it| editions::unique_successors(it.framework, now.framework));
         let predecessors = successors.into_iter().flatten().map(|(old, new)| (new, old)).collect();
         let ranked = now.review.ranked_questions(now.framework);
-        Self { now, before, predecessors, brief, ranked }
+        Self { workspace, now, before, predecessors, brief, ranked }
     }
 
     fn describe_group(&self, node: &Node) -> String {
@@ -213,20 +217,46 @@ impl<'a> Describer<'a> {
             before: before.unwrap_or_default(),
             spread: self.find_spread(question),
             meaning: if meaning == title { String::new() } else { meaning.to_owned() },
-            // An imported score was given without these sentences, and a reply needs its question.
-            sentence: anchor
-                .filter(|_| !self.now.review.is_imported() && !framework.has_replies_as_levels())
-                .unwrap_or_default()
-                .to_owned(),
+            sentence: standing.map_or_default(|it| self.describe_in_one_sentence(it)),
             basis: self.describe_basis(id),
-            change: moved
-                .map_or_default(|it| format!("{} → {} ({})", it.before, it.after, it.causes)),
+            change: moved.map_or_default(MovedSubject::describe_levels),
             next_step: standing
                 .filter(|it| it.has_next_step())
                 .map_or_default(|it| findings::next_step(framework, it)),
             barriers: self.list_barriers(standing),
             figures: list_figures(self.now, Some(id)),
         })
+    }
+
+    fn describe_in_one_sentence(&self, standing: &QuestionStanding<'_>) -> String {
+        let ScoredReview { review, framework, outcome, .. } = self.now;
+        let id = &standing.question.id;
+        if review.check_of(id).is_some() || review.is_imported() {
+            return String::new();
+        }
+        // A level's description fits only if someone chose it, and a reply needs its question.
+        let chosen = review.chosen_levels(id);
+        let level = standing.level().filter(|level| {
+            !framework.has_replies_as_levels()
+                && chosen.values().flatten().any(|it| *it == level.id)
+        });
+        let anchor =
+            level.and_then(|it| findings::own_anchor(framework, standing.question, &it.id));
+        let reason = self.workspace.printable_reason(review, id);
+        let text = labels::with_full_stop(reason.or(anchor).unwrap_or_default());
+        let is_agreed = outcome.questions.get(id).is_some_and(|it| it.how.is_agreed());
+        match (is_agreed, text.is_empty()) {
+            // Its row says whose judgement it is.
+            _ if self.brief.judgements.contains(id) => text,
+            (true, false) => tr!("brief-agreed-that", text = text),
+            (false, false) => tr!("brief-reported-that", text = text),
+            (true, true) => {
+                tr!("brief-agreed-as", level = findings::name_level(self.now, standing))
+            }
+            (false, true) => {
+                tr!("brief-reported-as", level = findings::name_level(self.now, standing))
+            }
+        }
     }
 
     fn describe_basis(&self, id: &NodeId) -> String {

@@ -37,6 +37,10 @@ const MAX_NAMED: usize = 3;
 pub struct Explanation {
     /// The subjects that keep the result from the next tier, in a sentence without a full stop.
     pub held_back: String,
+    /// The framework's description of the tier, unless the score or the lead's word sets the
+    /// organisation apart from it.
+    #[serde(skip)]
+    pub meaning: String,
     pub checklist_heading: String,
     pub checklist: Vec<ChecklistItem>,
     /// The tier that all `steps` together reach. Without one, they are advice.

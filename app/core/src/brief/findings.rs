@@ -193,6 +193,11 @@ pub(super) fn describe_level(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -
     }
 }
 
+/// Names the level reached, for the middle of a sentence.
+pub(super) fn name_level(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
+    labels::lower_first(&describe_level(now, it))
+}
+
 /// Returns the best subjects that nothing on the page contradicts.
 pub(super) fn find_strengths(
     source: &BriefSource<'_>,

@@ -29,8 +29,11 @@ use serde::Serialize;
 
 use super::{
     ScoredReview,
-    findings::{advice_at, describe_level, level_label, level_numbers, own_anchor, reached_label},
-    fix_title,
+    findings::{
+        advice_at, describe_level, level_label, level_numbers, name_level, own_anchor,
+        reached_label,
+    },
+    fix_title, method_label,
 };
 use crate::{
     brief::{BriefCheck, source_numbers},
@@ -57,6 +60,10 @@ pub struct BriefFinding {
     /// The fault: in the words of the facilitator, of its check, or of the level that people chose.
     pub observation: String,
     pub observed_by: ObservationSource,
+    /// The observation with its source, such as “Reported” or “Tested”. Without one, the state of
+    /// its subject in plain words.
+    #[serde(skip)]
+    pub sentence: String,
     /// The rating of its first question, and the level that is expected. It is left out once a
     /// later check is known.
     pub rating: String,
@@ -120,13 +127,12 @@ impl BriefFinding {
         } else {
             ""
         };
-        join_filled(&[&with_full_stop(&self.observation), remark], " ")
+        join_filled(&[&self.sentence, remark], " ")
     }
 
-    /// Returns the observation and the rating as one paragraph.
+    /// Returns what is wrong, and why it is still open if its rating has recovered.
     pub fn statement(&self) -> String {
-        let recovery = self.describe_recovery();
-        join_filled(&[&self.describe_fault(), recovery.as_ref().unwrap_or(&self.rating)], " ")
+        join_filled(&[&self.describe_fault(), &self.describe_recovery().unwrap_or_default()], " ")
     }
 
     /// Says why it is open beside a good rating; `None` if it isn't.
@@ -265,6 +271,7 @@ impl Wording<'_> {
             is_past: false,
             severity: finding.severity,
             title,
+            sentence: self.mark_source(&observation, observed_by),
             observation,
             observed_by,
             rating: self
@@ -367,6 +374,39 @@ impl Wording<'_> {
                 ObservationSource::Check
             },
         )
+    }
+
+    /// Returns `observation` as a sentence that says where it comes from.
+    fn mark_source(&self, observation: &str, source: ObservationSource) -> String {
+        let text = with_full_stop(observation);
+        let checks = &self.finding.checks;
+        if let Some(logged) = checks.iter().rfind(|it| it.check.seen == observation) {
+            return if logged.retests.is_empty() || checks.len() == 1 {
+                format!("{}: {text}", method_label(logged.check.method))
+            } else {
+                tr!("brief-retest-on", day = labels::format_day(logged.check.date), text = text)
+            };
+        }
+        if source != ObservationSource::Framework {
+            return text;
+        }
+        let rating = self.rating.filter(|_| self.finding.shortfall.is_some());
+        let is_judged = self.question.is_some_and(|it| self.list.is_judged(&it.id));
+        match rating {
+            _ if !text.is_empty() && !is_judged => tr!("brief-reported-that", text = text),
+            Some((rated, standing)) if text.is_empty() && self.finding.title.is_empty() => {
+                let level = name_level(rated, standing);
+                let is_reported = self.chosen_positions().contains(&standing.position().0);
+                if is_judged {
+                    tr!("brief-judged-as", level = level)
+                } else if is_reported && !rated.review.is_imported() {
+                    tr!("brief-reported-as", level = level)
+                } else {
+                    tr!("brief-rated-as", level = level)
+                }
+            }
+            Some(_) | None => text,
+        }
     }
 
     /// Returns the reason for the agreed level, while that falls short.

@@ -4,13 +4,14 @@
 //! It answers five questions. Where do we stand? Is it getting better? What is open, and who fixes
 //! it by when? What was fixed? What must we decide?
 //!
-//! **Invariant:** it never says who answered what. Its lists are complete; an output that lacks
-//! room counts what it leaves out.
+//! **Invariant:** it never says who answered what. Its lists are complete. Every output has the
+//! same [rows](BoardSummary::rows) and paragraphs of them, and cuts no sentence.
 
 mod footnote;
 mod gaps;
 mod open;
 mod outlook;
+mod paragraphs;
 mod standing;
 
 use std::{cmp::Reverse, collections::BTreeSet};
@@ -30,6 +31,7 @@ use serde::Serialize;
 pub use self::{
     gaps::FurtherGaps,
     open::OpenItem,
+    paragraphs::PageParagraph,
     standing::{Standing, TierStep},
 };
 use crate::{
@@ -43,10 +45,6 @@ use crate::{
     },
 };
 
-/// Room for the facilitator's summary on the printed page.
-pub const SUMMARY_ROOM: TextRoom = TextRoom { words: 50, characters: 340 };
-/// Room for the decision that is asked for.
-pub const DECISION_ROOM: TextRoom = TextRoom { words: 35, characters: 240 };
 /// Number of steps that take the place of open findings.
 const STEPS: usize = 3;
 
@@ -67,7 +65,7 @@ pub struct BoardSummary {
     pub reliance: String,
     /// Names what holds back a tier that the score would reach.
     pub held_back: String,
-    /// Without a summary, what the tier means and how far the next one is. In any case, the remarks
+    /// Without a summary, how far the plan goes towards the next tier. In any case, the remarks
     /// that qualify the tier.
     pub outlook: String,
     /// Month of the rating, if the review was finished in an earlier one.
@@ -106,9 +104,9 @@ pub struct BoardSummary {
     pub fixed: PageList,
     /// Takes the place of `fixed` while that is empty.
     pub strengths: PageList,
-    /// Subjects that are rated lower than last time.
+    /// Subjects that are rated a whole level lower than last time, the most severe first.
     pub worse: PageList,
-    /// Subjects that are rated higher. A printed page has `fixed` instead.
+    /// Subjects that are rated higher, comparing like with like.
     pub better: PageList,
     /// Other actions that were done since then.
     pub done: PageList,
@@ -189,20 +187,6 @@ impl PageList {
     fn new(heading: impl Into<String>, entries: impl IntoIterator<Item = PageEntry>) -> Self {
         let entries = Vec::from_iter(entries);
         if entries.is_empty() { Self::default() } else { Self { heading: heading.into(), entries } }
-    }
-}
-
-/// Maximum length of a text.
-#[derive(Debug, Clone, Copy)]
-pub struct TextRoom {
-    pub words: usize,
-    pub characters: usize,
-}
-
-impl TextRoom {
-    /// Returns whether all of `text` fits.
-    pub fn holds(self, text: &str) -> bool {
-        text.split_whitespace().count() <= self.words && text.chars().count() <= self.characters
     }
 }
 
@@ -303,14 +287,14 @@ impl BoardSummary {
         join_filled(&[&self.reliance, &self.held_back, &self.outlook], " ")
     }
 
-    /// Puts the summary's month, if that is an earlier one, before `text`: the summary or its
-    /// beginning.
-    pub fn date_summary(&self, text: &str) -> String {
+    /// Returns the summary, after its month if that is an earlier one.
+    pub fn dated_summary(&self) -> String {
+        let text = &self.summary;
         match &self.written_in {
             Some(month) if !text.is_empty() => {
                 tr!("board-earlier-summary", month = month, text = text)
             }
-            _ => text.to_owned(),
+            _ => text.clone(),
         }
     }
 
@@ -342,18 +326,6 @@ impl BoardSummary {
             Some(level) => tr!("why-essentials-reach", n = met, of = of, level = level),
             None => tr!("results-of", n = met, of = of),
         }
-    }
-
-    /// Returns a lead and a text each for the withdrawn findings and the lowered severities. Every
-    /// output has them.
-    pub fn revisions(&self) -> Vec<[String; 2]> {
-        let to_line = |list: &PageList| {
-            let texts: Vec<&str> =
-                list.entries.iter().map(|it| it.text.trim_end_matches('.')).collect();
-            (!texts.is_empty())
-                .then(|| [format!("{}:", list.heading), format!("{}.", texts.join("; "))])
-        };
-        [&self.withdrawn, &self.lowered].into_iter().filter_map(to_line).collect()
     }
 
     /// Returns the items of `open` that are open findings.
@@ -512,8 +484,7 @@ impl PageSource<'_> {
         let mut entries: Vec<_> = essentials
             .map(|it| PageEntry { question: Some(it.question.clone()), ..describe(it) })
             .collect();
-        // A page that lacks room leaves out the last ticks, and must not hide a judgement among
-        // them.
+        // A long list leaves out the last ticks, and must not hide a judgement among them.
         entries.sort_by_key(|it| (it.mark(), !it.is_judged));
         entries
     }
@@ -635,11 +606,16 @@ impl PageSource<'_> {
         PageList::new(tr!("brief-strengths"), entries)
     }
 
-    /// Lists the subjects that moved in one direction, by their priority.
+    /// Lists the subjects that moved in one direction, by the severity of their gaps and then by
+    /// their priority.
     fn moved(&self, is_wanted: fn(&MovedSubject) -> bool) -> Vec<PageEntry> {
         let mut moved: Vec<_> = self.brief.moved.iter().filter(|it| is_wanted(it)).collect();
         if let Some(framework) = self.framework {
-            moved.sort_by_key(|it| framework.place_by_priority(&it.question));
+            let gaps = self.review.shortfalls(framework);
+            moved.sort_by_key(|moved| {
+                let gap = gaps.iter().find(|it| it.question == moved.question && moved.is_worse);
+                (Reverse(gap.map(|it| it.severity)), framework.place_by_priority(&moved.question))
+            });
         }
         let describe = |it: &MovedSubject| PageEntry {
             question: Some(it.question.clone()),

@@ -171,11 +171,7 @@ impl ReportContent {
             workspace.written_summary(review).map_or_default(|it| it.text),
             plan.request.as_ref().map_or_default(|it| it.text.clone()),
         ];
-        let paragraphs = workspace
-            .plans
-            .get(&review.assessment)
-            .into_iter()
-            .flat_map(|it| it.paragraphs(review.id));
+        let paragraphs = workspace.written_paragraphs(review).into_iter();
         texts.extend(paragraphs.map(|(dimension, text)| format!("{dimension} {text}")));
         Some(Self {
             actions: plan.actions().map(as_printed).collect(),

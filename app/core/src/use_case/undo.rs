@@ -298,6 +298,7 @@ impl UndoHistory {
                 GuestEdit::Remove { .. }
                 | GuestEdit::Add { .. }
                 | GuestEdit::AssignByName { .. }
+                | GuestEdit::SetJobTitle { .. }
                 | GuestEdit::SetRoute { .. }
                 | GuestEdit::Submit { .. },
             )

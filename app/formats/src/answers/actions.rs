@@ -34,6 +34,9 @@ use crate::table::{
     vocabulary::WORDS,
 };
 
+/// The status that Muster's export gives the suggested fix of a finding without an action.
+pub const SUGGESTED: &str = "suggested";
+
 /// Most words of a heading that names a part of an action.
 const MAX_HEADING_WORDS: usize = 6;
 
@@ -332,7 +335,16 @@ impl EntryReader<'_> {
                 }
                 continue;
             };
-            if let Some(word) = self.read_status(row) {
+            if self.part(row, ActionColumn::Status) == Some(SUGGESTED) {
+                // It becomes an action once someone has given it an owner, a date or a cost.
+                let is_filled = |part| self.part(row, part).is_some_and(|it| !it.is_empty());
+                if ![ActionColumn::Owner, ActionColumn::Due, ActionColumn::Cost]
+                    .into_iter()
+                    .any(is_filled)
+                {
+                    continue;
+                }
+            } else if let Some(word) = self.read_status(row) {
                 action.status = word.status;
                 action.unread.extend(
                     word.status.is_none().then(|| (ActionField::Status, word.text.clone())),

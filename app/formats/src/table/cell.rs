@@ -37,12 +37,19 @@ fn would_run(text: &str) -> bool {
     is_risky(text.trim_start_matches('"'))
 }
 
+/// Returns whether `text` is an entry of a list, such as “- no tape”, that can neither call a
+/// function nor reach another program or file.
+fn is_list_entry(text: &str) -> bool {
+    let calls = text.match_indices('(').any(|(at, _)| !text.split_at(at).0.ends_with(' '));
+    text.starts_with("- ") && !calls && !text.contains(['|', '!', '['])
+}
+
 /// Adds a `'` before every part of a cell that would run as a formula if the file were split at
 /// semicolons, tabs or line breaks. [`unguard_inside`] removes them.
 fn guard_inside(cell: &str) -> String {
     let mut out = String::with_capacity(cell.len());
     for part in cell.split_inclusive(CELL_ENDS) {
-        if !out.is_empty() && would_run(part) {
+        if !out.is_empty() && would_run(part) && !is_list_entry(part) {
             out.push('\'');
         }
         out.push_str(part);

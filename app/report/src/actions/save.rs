@@ -68,10 +68,7 @@ impl UseCase for SavePlan {
     ) -> Result<Outcome<PlanSaved>, CaseError> {
         let file = self.file.display().to_string();
         let headline = tr!("plan-saved-as", path = &file);
-        let mut details = vec![tr!("plan-read-again", n = plan.actions)];
-        if plan.suggestions > 0 {
-            details.push(tr!("plan-without-suggestions", n = plan.suggestions));
-        }
+        let details = vec![tr!("plan-read-again", n = plan.actions)];
         let outcome = Outcome::new(PlanSaved { file, actions: plan.actions }, headline);
         Ok(Outcome { details, follow_up: Some(FollowUp::Open(self.file.clone())), ..outcome })
     }

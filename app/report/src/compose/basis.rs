@@ -9,8 +9,8 @@ use muster_core::{
     },
 };
 
-use super::{ReportFacts, pair, review_facts, settings::method_facts, sign_off::compose_sign_off};
-use crate::document::Block;
+use super::{ReportFacts, pair, review_facts, sign_off::compose_sign_off};
+use crate::{document::Block, facts::FrameworkFacts};
 
 pub(super) fn compose_basis(facts: &ReportFacts) -> Vec<Block> {
     let mut rows = review_facts(facts, &facts.review.later_changes);
@@ -21,11 +21,11 @@ pub(super) fn compose_basis(facts: &ReportFacts) -> Vec<Block> {
     let method = [facts.basis.as_slice(), facts.later_targets.as_slice()].concat().join(" ");
     rows.push(pair(
         tr!("reports-method-label"),
-        &join_filled(&[&method, tr!("reports-method")], " "),
+        &join_filled(&[&method, &facts.review.secrecy_text, tr!("reports-method")], " "),
     ));
-    let mut origin = method_facts(&facts.framework, &facts.review, &facts.review.secrecy_text);
-    origin.retain(|it| !rows.contains(it));
-    rows.extend(origin);
+    let FrameworkFacts { publisher, copyright, licence, source, .. } = &facts.framework;
+    let owner = if copyright.is_empty() { publisher } else { copyright };
+    rows.push(pair(tr!("reports-source"), &join_filled(&[owner, licence, source], " · ")));
     rows.retain(|(_, value)| !value.is_empty());
     let mut out = vec![Block::Facts(rows)];
     let signatures = compose_sign_off(facts);

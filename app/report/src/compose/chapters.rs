@@ -17,9 +17,9 @@ use muster_core::{
 };
 use muster_scoring::framework::Node;
 
-use super::{CHART_WIDTH, ReportFacts};
+use super::{CHART_WIDTH, ReportFacts, columns, compact_table};
 use crate::{
-    document::{Block, DocumentSection},
+    document::{Block, CellAlign, DocumentCell, DocumentSection, LineStyle},
     facts::{CountedValue, DimensionFacts, ValueState},
 };
 
@@ -58,10 +58,7 @@ fn compose_chapter(
     blocks.extend((!lead.is_empty()).then_some(Block::Text(lead)));
     for featured in brief.featured.iter().filter(|it| contains(&it.question)) {
         if !featured.figure.is_empty() {
-            let subject = dimension.subjects.iter().find(|it| it.question == featured.question);
-            let figure = format!("{}: {}.", featured.title, featured.figure);
-            let published = subject.map_or_default(|it| cite_figure(&it.figures));
-            blocks.push(Block::Text(join_filled(&[&figure, &published], " ")));
+            blocks.push(Block::Text(format!("{}: {}.", featured.title, featured.figure)));
         }
         if !featured.quotations.is_empty() {
             let lead = format!("{}. {}", featured.title, tr!("brief-quotes-are-ours"));
@@ -75,8 +72,6 @@ fn compose_chapter(
     let groups = brief.details.iter().find(|it| it.rows.iter().any(|row| contains(&row.id)));
     blocks.extend(groups.map(|it| Block::Chart(draw_scores(&it.chart(), CHART_WIDTH))));
     blocks.extend(subjects::compose_subjects(facts, brief, &[dimension]));
-    let published = cite_figure(&dimension.figures);
-    blocks.extend((!published.is_empty()).then_some(Block::Aside(published)));
     let gauge = row.and_then(|it| draw_gauge(&brief.scores, it));
     let heading = row.map_or(&dimension.title, |it| &it.title).clone();
     DocumentSection { heading, gauge, blocks }
@@ -129,10 +124,28 @@ fn draw_gauge(scores: &ScoreTable, row: &ScoreRow) -> Option<ChartScene> {
     Some(draw_rows(&chart, GAUGE_WIDTH, 0.0).0)
 }
 
-/// Returns the first of the published figures with its source; empty if there is none.
-fn cite_figure(all: &[PublishedFigures]) -> String {
-    let cite = |it: &PublishedFigures| Some(format!("{} ({}).", it.figures.first()?, it.source));
-    all.first().and_then(cite).unwrap_or_default()
+/// Composes the table of published figures: the first one for each dimension, and for each
+/// featured question that has a figure of the organisation's own.
+pub(super) fn compose_figures(facts: &ReportFacts) -> Vec<Block> {
+    let Some(brief) = &facts.brief else { return Vec::new() };
+    let row = |title: &str, all: &[PublishedFigures]| {
+        let published = all.first()?;
+        let figure = DocumentCell::new(published.figures.first()?);
+        Some(vec![DocumentCell::new(title), figure.with(LineStyle::Muted, &published.source)])
+    };
+    let mut rows = Vec::new();
+    for dimension in &facts.dimensions {
+        rows.extend(row(&dimension.title, &dimension.figures));
+        for featured in brief.featured.iter().filter(|it| !it.figure.is_empty()) {
+            let subject = dimension.subjects.iter().find(|it| it.question == featured.question);
+            rows.extend(subject.and_then(|it| row(&featured.title, &it.figures)));
+        }
+    }
+    let header = columns(&[
+        (tr!("reports-subject"), 25, CellAlign::Start),
+        (tr!("brief-peers"), 75, CellAlign::Start),
+    ]);
+    Vec::from_iter(compact_table(header, rows))
 }
 
 /// Names the level that a question has reached, or the reason why it has none.

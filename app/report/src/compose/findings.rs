@@ -1,4 +1,4 @@
-//! The findings in full, the worst first, and then what was fixed and how the score has moved.
+//! The findings in full, the worst first and the fixed ones last, and then how the score has moved.
 
 use std::cmp::Reverse;
 
@@ -14,25 +14,30 @@ use muster_core::{
     },
 };
 use muster_model::content::finding::FindingState;
+use muster_scoring::answer::evidence::Evidence;
 
 use super::{
     CHART_WIDTH, ReportFacts, pair,
     work::{WorkRow, name_finding, work_table},
 };
-use crate::document::{Block, FindingSheet};
+use crate::{
+    ReportOptions,
+    document::{Block, FindingSheet},
+    photos::Photos,
+};
 
 /// Number of scores from which a trend is drawn. The summary has the last two.
 const MIN_TREND: usize = 3;
 
-pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
+pub(super) fn compose_findings(facts: &ReportFacts, options: &ReportOptions) -> Vec<Block> {
     let plan = &facts.plan;
     let mut out = Vec::new();
     if let Some(page) = &facts.page {
         let mut unfixed: Vec<_> =
             plan.findings.iter().filter(|it| it.finding.state != FindingState::Fixed).collect();
         unfixed.sort_by_key(|it| Reverse(it.finding.severity));
-        out.extend(unfixed.into_iter().map(|it| Block::Finding(finding_sheet(it, facts))));
-        out.extend(list_fixed(plan, page));
+        let all = unfixed.into_iter().chain(plan.findings_in(FindingState::Fixed));
+        out.extend(all.map(|it| Block::Finding(finding_sheet(it, facts, &options.photos))));
         out.extend(list_withdrawn(plan, page));
     }
     if let Some(table) = work_table(plan, closed_work(plan)) {
@@ -42,21 +47,6 @@ pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
         out.extend([Block::Heading(tr!("reports-over-reviews").to_owned()), chart]);
     }
     out
-}
-
-/// Lists the fixed findings in the summary's words. Their titles would read as if the faults were
-/// still there.
-fn list_fixed(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
-    let fixed = plan.findings_in(FindingState::Fixed).zip(&page.fixed.entries);
-    let lines: Vec<String> = fixed
-        .map(|(row, entry)| {
-            tr!("board-finding-titled", n = row.finding.number, title = &entry.text)
-        })
-        .collect();
-    if lines.is_empty() {
-        return Vec::new();
-    }
-    vec![Block::Heading(page.fixed.heading.clone()), Block::List(lines)]
 }
 
 fn list_withdrawn(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
@@ -80,12 +70,17 @@ fn closed_work(plan: &PlanView) -> Vec<WorkRow<'_>> {
     plan.actions().filter(|it| !it.is_open()).map(describe).collect()
 }
 
-fn finding_sheet(row: &PlanFinding, facts: &ReportFacts) -> FindingSheet {
+fn finding_sheet(row: &PlanFinding, facts: &ReportFacts, photos: &Photos) -> FindingSheet {
     let finding = &row.finding;
     let value = facts.values.iter().find(|it| finding.questions.first() == Some(&it.id));
-    // Stock advice is for the level that was left behind.
-    let needs_advice = !row.listed.advice.is_empty() || !finding.has_recovered;
-    let work: Vec<String> = row.work().map(describe_action).collect();
+    let is_fixed = finding.state == FindingState::Fixed;
+    // Stock advice is for a level that still holds, and gives way to a person's action.
+    let is_planned = row.actions.iter().any(|it| !it.is_dropped() && it.title != finding.fix);
+    let needs_advice =
+        !row.listed.advice.is_empty() || !(finding.has_recovered || is_fixed || is_planned);
+    // A suggestion only repeats the advice or the finding.
+    let work = row.work().filter(|it| row.suggestion.as_ref() != Some(it));
+    let work: Vec<String> = work.map(describe_action).collect();
     let acceptance = finding.describe_acceptance(facts.plan.day);
     let mut fields = vec![
         pair(
@@ -93,32 +88,51 @@ fn finding_sheet(row: &PlanFinding, facts: &ReportFacts) -> FindingSheet {
             &row.describe_lowering()
                 .map_or_default(|it| format!("{}, {it}", labels::severity(finding.severity))),
         ),
-        pair(tr!("reports-question"), explaining_question(finding, facts)),
+        pair(tr!("reports-question"), explaining_question(row, facts)),
         pair(tr!("brief-observation"), &finding.statement()),
-        pair(tr!("reports-note"), value.map_or("", |it| it.remark)),
+        pair(tr!("reports-note"), value.filter(|_| !is_fixed).map_or("", |it| it.remark)),
         pair(tr!("brief-seen"), &describe_checks(finding)),
+    ];
+    fields.retain(|(_, text)| !text.is_empty());
+    let photos_after = fields.len();
+    fields.extend([
         pair(tr!("brief-consequence"), &finding.consequence),
         pair(tr!("plan-advice"), if needs_advice { &finding.next_step } else { "" }),
         pair(tr!("reports-action"), &work.join("\n")),
         pair(tr!("brief-response"), &join_filled(&[&acceptance, &finding.response], "\n")),
-    ];
+    ]);
     fields.retain(|(_, text)| !text.is_empty());
     let title = if finding.state == FindingState::Accepted {
         format!("{} ({})", finding.title, tr!("brief-state-accepted"))
     } else {
         finding.title.clone()
     };
-    let reference = join_filled(&[&name_finding(row), &finding.subjects.join("; ")], " · ");
-    FindingSheet { severity: finding.severity, title, reference, fields }
+    let severity = labels::severity(finding.severity).to_lowercase();
+    let was = if is_fixed { tr!("board-was", value = severity) } else { String::new() };
+    let reference = join_filled(&[&name_finding(row), &was, &finding.subjects.join("; ")], " · ");
+    let mut shown = Vec::new();
+    for check in &finding.checks {
+        for file in check.stored.evidence.iter().filter_map(Evidence::file_ref) {
+            let caption = format!("{} · {}", file.name, labels::format_day(check.date));
+            shown.extend(photos.get(&file.id).cloned().flatten().map(|it| (caption, it)));
+        }
+    }
+    let severity = (!is_fixed).then_some(finding.severity);
+    FindingSheet { severity, title, reference, fields, photos: shown, photos_after }
 }
 
 /// Returns the question of a finding that has no observation, because a bare rating doesn't say
 /// what is missing.
-fn explaining_question<'a>(finding: &BriefFinding, facts: &'a ReportFacts) -> &'a str {
+fn explaining_question<'a>(row: &PlanFinding, facts: &'a ReportFacts) -> &'a str {
+    let (finding, is_unworded) = (&row.finding, row.listed.title.is_empty());
     let framework = &facts.full_framework;
     let question = finding.questions.first().and_then(|it| framework.node(it));
     match question.map(|it| framework.localized(&it.text)) {
-        Some(text) if finding.observation.is_empty() && !finding.title.contains(text) => text,
+        Some(text)
+            if finding.observation.is_empty() && is_unworded && !finding.title.contains(text) =>
+        {
+            text
+        }
         Some(_) | None => "",
     }
 }
@@ -126,13 +140,14 @@ fn explaining_question<'a>(finding: &BriefFinding, facts: &'a ReportFacts) -> &'
 /// Describes the finding's own checks, the earliest first.
 fn describe_checks(finding: &BriefFinding) -> String {
     let describe = |check: &BriefCheck| {
-        let seen = match finding.checks.as_slice() {
-            // The words of an only check are printed once.
-            [_] if finding.observation.contains(&check.seen) => check.byline(),
-            [_] => check.describe(),
+        // The observation may have its words already.
+        let is_quoted = finding.observation.contains(&check.seen);
+        let seen = if is_quoted { check.byline() } else { check.describe() };
+        let seen = match finding.checks.len() {
+            1 => seen,
             _ => tr!(
                 "reports-check-with-level",
-                check = labels::with_full_stop(&check.describe()),
+                check = labels::with_full_stop(&seen),
                 level = &check.level
             ),
         };
@@ -157,6 +172,8 @@ fn trend_chart(points: &[TrendPoint]) -> Option<Block> {
         title: it.review.clone(),
         share: it.share,
         value_label: match &it.tier {
+            // No reader has seen the tier of an imported file.
+            _ if it.is_imported => format!("{} ({})", it.figure, tr!("reports-trend-imported")),
             Some(tier) => format!("{} ({tier})", it.figure),
             None => it.figure.clone(),
         },

@@ -1,25 +1,17 @@
 //! The board summary, which is also the report's summary.
 
 use muster_core::{
-    result::{
-        page::{DECISION_ROOM, SUMMARY_ROOM},
-        sign_off::SignOffRowState,
-        version::ReportStanding,
-    },
+    result::{sign_off::SignOffRowState, version::ReportStanding},
     text::{day::format_near_day, i18n::tr, labels},
 };
 
 use super::{ReportFacts, join_filled, status_notice};
-use crate::{
-    ReportOptions,
-    document::{Block, shorten},
-    page::{PageFrame, PrintedPage},
-};
+use crate::page::{PageFrame, PrintedPage};
 
 /// Maximum number of signers that are named.
 pub(super) const MAX_SIGNERS: usize = 3;
 
-pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> PrintedPage {
+pub(super) fn compose_page(facts: &ReportFacts) -> PrintedPage {
     let sealed = facts.seal_notice.as_ref().map_or("", |it| &it.headline);
     let recalculation = facts.brief.as_ref().map_or("", |it| &it.recalculation);
     let subject = if facts.assessment.scope.is_empty() {
@@ -27,13 +19,12 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
     } else {
         &facts.assessment.scope
     };
-    let framework = shorten(&facts.framework.title, 60);
     let frame = PageFrame {
         head: [
-            join_filled(&[&shorten(&facts.workspace, 60), &shorten(subject, 60)], " · "),
+            join_filled(&[&facts.workspace, subject], " · "),
             join_filled(
                 &[
-                    &shorten(&facts.review.marking, 40),
+                    &facts.review.marking,
                     &facts.name_version().unwrap_or_else(|| labels::format_day(facts.plan.day)),
                 ],
                 " · ",
@@ -44,13 +35,12 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
             " · ",
         ),
         signature: join_filled(
-            &[&framework, &describe_signatures(facts), &facts.review.fingerprint],
+            &[&facts.framework.title, &describe_signatures(facts), &facts.review.fingerprint],
             " · ",
         ),
-        has_logo: options.logo.is_some(),
     };
     match &facts.page {
-        Some(page) => PrintedPage::fit(page, &frame),
+        Some(page) => PrintedPage::new(page, frame),
         None => PrintedPage {
             frame,
             title: tr!("board-no-result").to_owned(),
@@ -58,19 +48,6 @@ pub(super) fn compose_page(facts: &ReportFacts, options: &ReportOptions) -> Prin
             ..PrintedPage::default()
         },
     }
-}
-
-/// Composes the facilitator's texts that were cut to fit the page, in full.
-pub(super) fn compose_overflow(facts: &ReportFacts) -> Vec<Block> {
-    let Some(page) = &facts.page else { return Vec::new() };
-    let mut out = Vec::new();
-    if let Some(brief) = facts.brief.as_ref().filter(|_| !SUMMARY_ROOM.holds(&page.summary)) {
-        out.push(Block::Text(brief.summary.clone()));
-    }
-    if !DECISION_ROOM.holds(&page.decision) {
-        out.push(Block::Callout([format!("{}:", tr!("brief-request")), page.decision.clone()]));
-    }
-    out
 }
 
 pub(super) fn explain_missing_result(facts: &ReportFacts) -> &'static str {
@@ -84,7 +61,7 @@ pub(super) fn explain_missing_result(facts: &ReportFacts) -> &'static str {
 /// Names the author, the signers once all have signed, the day of a correction, and what an update
 /// leaves unsigned.
 pub(super) fn describe_signatures(facts: &ReportFacts) -> String {
-    let author = shorten(&facts.review.prepared_by, 80);
+    let author = &facts.review.prepared_by;
     let signed = facts
         .sign_off
         .people
@@ -92,13 +69,12 @@ pub(super) fn describe_signatures(facts: &ReportFacts) -> String {
         .filter(|it| facts.sign_off.complete && it.state == SignOffRowState::Signed);
     let names: Vec<&str> = signed.map(|it| it.name.as_str()).collect();
     let prepared = (!author.is_empty() && !names.contains(&author.as_str()))
-        .then(|| tr!("brief-prepared-by-name", name = &author));
+        .then(|| tr!("brief-prepared-by-name", name = author));
     let joined = labels::join_names(&names);
     let is_update = facts.standing == ReportStanding::Update;
     let signers = match names.len() {
         0 => None,
-        // Shortening could cut off the remark on a device.
-        1..=MAX_SIGNERS if joined.chars().count() <= 120 => Some(if is_update {
+        1..=MAX_SIGNERS => Some(if is_update {
             let day = facts.signed_on.map_or_default(|it| format_near_day(it, facts.plan.day));
             tr!("board-ratings-signed-by", day = day, names = joined)
         } else {
@@ -110,7 +86,7 @@ pub(super) fn describe_signatures(facts: &ReportFacts) -> String {
         .review
         .corrected_on
         .map(|it| tr!("board-corrected", day = format_near_day(it, facts.plan.day)));
-    let renamed = facts.review.changed_titles.iter().map(|it| shorten(it, 120));
+    let renamed = facts.review.changed_titles.iter().cloned();
     [prepared, signers, corrected, is_update.then(|| tr!("board-list-unsigned").to_owned())]
         .into_iter()
         .flatten()

@@ -151,6 +151,11 @@ fn finding_rows(row: &PlanFinding) -> Vec<WorkRow<'_>> {
         let title = tr!("reports-confirm-done").to_owned();
         return vec![WorkRow { severity, title, subject, action: None }];
     }
+    // Without advice, a suggestion only repeats the finding.
+    if row.suggestion.is_some() && finding.next_step.is_empty() {
+        let title = tr!("board-no-plan").to_owned();
+        return vec![WorkRow { severity, title, subject, action: None }];
+    }
     let describe =
         |action| WorkRow { severity, subject: subject.clone(), ..WorkRow::of_action(action) };
     row.work().filter(|it| it.is_open()).map(describe).collect()
@@ -208,7 +213,7 @@ fn sum_up(plan: &PlanView) -> String {
     sentences.join(" ")
 }
 
-/// Lists the routines of the plan, and then those that the framework suggests besides.
+/// Lists the routines that the team has taken.
 fn routine_table(facts: &ReportFacts) -> Option<Block> {
     let rhythm = |months| DocumentCell::new(labels::capitalize(&labels::rhythm(months)));
     let planned = |routine: &PlanRoutine| {
@@ -222,11 +227,7 @@ fn routine_table(facts: &ReportFacts) -> Option<Block> {
             rhythm(routine.months),
         ]
     };
-    let mut rows: Vec<_> = facts.plan.routines.iter().map(planned).collect();
-    for (title, months) in &facts.offered_routines {
-        let empty = DocumentCell::default;
-        rows.push(vec![DocumentCell::new(title), empty(), empty(), rhythm(*months)]);
-    }
+    let rows = facts.plan.routines.iter().map(planned).collect();
     let header = columns(&[
         (tr!("reports-routine"), 49, CellAlign::Start),
         (tr!("reports-owner"), 15, CellAlign::Start),

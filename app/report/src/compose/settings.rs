@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// Returns the origin of the framework, and the conditions under which it was answered.
-pub(super) fn method_facts(
+fn method_facts(
     framework: &FrameworkFacts,
     review: &ReviewFacts,
     secrecy: &str,

@@ -1,11 +1,11 @@
-//! Six slides for the management board: title, scores, change, findings, plan and decision. A slide
-//! without content is left out.
+//! The slides for the management board: title, scores, change, findings, plan and decision. A slide
+//! without content is left out, and a full one continues on another.
 
 mod plan;
 
 use muster_core::{
     brief::{Brief, to_lines},
-    result::page::{BoardSummary, OpenItem},
+    result::page::{BoardSummary, PageParagraph},
     text::{
         i18n::{self, tr},
         labels,
@@ -20,18 +20,16 @@ use super::{
 };
 use crate::{
     options::ReportOptions,
-    page::{PrintedList, RestRoom, explain_asterisk, one_line, print_essentials, print_rest},
-    slides::deck::{DecisionSlide, FindingCard, ScoreSlide, Slide, SlideContent, SlideDeck},
+    page::{PrintedRow, print_essentials},
+    slides::{
+        charts::holds_summary,
+        deck::{DecisionSlide, ScoreSlide, Slide, SlideContent, SlideDeck},
+        rows::split_rows,
+    },
 };
 
-/// Maximum number of findings on their slide.
-const MAX_FINDINGS: usize = 3;
 /// Maximum number of dimensions in the chart.
 const MAX_DIMENSIONS: usize = 20;
-
-/// Maximum number of lines in a list, and of characters in a line.
-const MAX_LINES: usize = 5;
-const MAX_LINE: usize = 200;
 
 /// Composes the slides.
 pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> SlideDeck {
@@ -54,14 +52,10 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
         .then(|| tr!("brief-fingerprint", code = &review.fingerprint));
     let mut slides = Vec::new();
     if let Some((brief, page)) = facts.brief.as_ref().zip(facts.page.as_ref()) {
-        slides.push(score_slide(facts, brief, page));
-        slides.extend(change_slide(brief, page));
-        let plan = plan::plan_slide(&facts.plan);
-        // Without a plan, its slide goes to further findings.
-        let room = if plan.is_some() { MAX_FINDINGS } else { 2 * MAX_FINDINGS };
-        slides.extend(finding_slides(brief, page, room));
-        slides.extend(revision_slide(page));
-        slides.extend(plan);
+        slides.extend(score_slides(facts, brief, page));
+        slides.extend(change_slides(brief, page));
+        slides.extend(finding_slides(brief, page));
+        slides.extend(plan::plan_slides(&facts.plan));
         slides.extend(decision_slide(facts, brief, page));
     } else {
         slides.push(slide_without_result(facts));
@@ -120,8 +114,9 @@ fn slide_without_result(facts: &ReportFacts) -> Slide {
     }
 }
 
-/// States the result. The notes have the reasons for the tier.
-fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide {
+/// States the result. A long summary follows on its own slide, and the notes have the reasons for
+/// the tier.
+fn score_slides(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
     let sealed = facts.seal_notice.as_ref().map(|it| format!("{}.", it.headline));
     let mut chart = page.chart();
     let mut notes = [
@@ -139,132 +134,88 @@ fn score_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Slide
     let cut =
         (of > MAX_DIMENSIONS).then(|| tr!("slides-some-dimensions", n = MAX_DIMENSIONS, of = of));
     chart.rows.drain(..of.saturating_sub(MAX_DIMENSIONS));
-    let essentials = print_essentials(&page.essentials, MAX_LINES);
-    let asterisk = explain_asterisk([&essentials]);
-    Slide {
+    let mut summary = join_filled(&[&page.dated_summary(), &page.explain_tier()], " ");
+    let mut rows = Vec::new();
+    if !holds_summary(&summary) {
+        summary = page.explain_tier();
+        let to_row = |it: &str| PrintedRow { text: it.to_owned(), ..PrintedRow::default() };
+        rows.extend(page.dated_summary().lines().filter(|it| !it.trim().is_empty()).map(to_row));
+    }
+    let scores = Slide {
         topic: tr!("slides-scores"),
         title: page.headline.clone(),
         content: SlideContent::Scores(Box::new(ScoreSlide {
-            summary: join_filled(&[&page.date_summary(&page.summary), &page.explain_tier()], " "),
+            summary,
             chart,
             score: page.standing.score.clone(),
             change: page.standing.change.clone(),
-            essentials,
+            essentials: print_essentials(&page.essentials),
         })),
         footnote: join_filled(
             &[
                 &sealed.unwrap_or_default(),
                 &page.grounds,
                 &page.uncompared,
-                &asterisk,
                 &cut.unwrap_or_default(),
             ],
             " ",
         ),
         notes,
-    }
+    };
+    let summary =
+        row_slides(tr!("slides-scores"), tr!("report-section-summary"), &rows, Vec::new());
+    [scores].into_iter().chain(summary).collect()
 }
 
-/// Shows what got worse, what was fixed and what was measured. The notes have the causes of the
-/// change.
-fn change_slide(brief: &Brief, page: &BoardSummary) -> Option<Slide> {
-    let lists =
-        [&page.worse, &page.fixed, &page.measured].into_iter().filter(|it| !it.entries.is_empty());
-    let mut lists: Vec<_> = lists.map(|it| PrintedList::new(it, MAX_LINES, MAX_LINE)).collect();
-    let first = lists.first_mut()?;
-    // The fixes make the title only if nothing got worse.
-    let title = if page.fixed.entries.is_empty() || !page.worse.entries.is_empty() {
-        tr!("brief-since").to_owned()
-    } else {
-        std::mem::replace(&mut first.heading, tr!("board-fixed").to_owned())
-    };
-    Some(Slide {
-        topic: tr!("slides-change"),
-        title,
-        footnote: explain_asterisk(&lists),
-        content: SlideContent::Lists(lists),
-        notes: to_lines(brief.change.iter().chain(&brief.since)),
-    })
+/// Shows what is rated lower or better, and what was fixed, done or measured. The notes have the
+/// causes of the change.
+fn change_slides(brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
+    let lists = [&page.worse, &page.better, &page.fixed, &page.measured];
+    if lists.iter().all(|it| it.entries.is_empty()) {
+        return Vec::new();
+    }
+    let rows = [page.changes(), page.achievements()].into_iter().flatten().map(paragraph_row);
+    let notes = to_lines(brief.change.iter().chain(&brief.since));
+    row_slides(tr!("slides-change"), tr!("brief-since"), &rows.collect::<Vec<_>>(), notes)
 }
 
-/// Shows the findings that were withdrawn or lowered since the last signature.
-fn revision_slide(page: &BoardSummary) -> Option<Slide> {
-    let lists = [&page.withdrawn, &page.lowered].into_iter().filter(|it| !it.entries.is_empty());
-    let lists: Vec<_> = lists.map(|it| PrintedList::new(it, MAX_LINES, MAX_LINE)).collect();
-    lists.first()?;
-    Some(Slide {
-        topic: tr!("brief-findings"),
-        title: tr!("slides-revisions").to_owned(),
-        footnote: String::new(),
-        content: SlideContent::Lists(lists),
-        notes: page.revisions().iter().map(|it| it.join(" ")).collect(),
-    })
-}
-
-/// Shows up to `room` findings that aren't fixed, or else the steps towards the next tier.
-fn finding_slides(brief: &Brief, page: &BoardSummary, room: usize) -> Vec<Slide> {
-    let new_slide = |content| Slide {
-        topic: tr!("brief-findings"),
-        title: page.status.clone(),
-        content,
-        footnote: String::new(),
-        notes: Vec::new(),
-    };
-    let open: Vec<&OpenItem> = page.open.iter().filter(|it| it.finding.is_some()).collect();
-    // At the top tier there are no steps, but a later check may have found a gap.
-    let has_advice = !page.steps.entries.is_empty() || page.gaps.count > 0;
-    if open.is_empty() && has_advice && !page.status.is_empty() {
-        let steps = PrintedList::new(&page.steps, MAX_LINES, MAX_LINE);
-        let steps = PrintedList { more: page.gaps.describe(), ..steps };
-        return vec![new_slide(SlideContent::Lists(vec![steps]))];
-    }
-    let notes = |items: &[&OpenItem]| -> Vec<String> {
-        let findings = brief
-            .findings
-            .iter()
-            .filter(|it| items.iter().any(|item| item.finding.as_ref() == Some(&it.id)));
-        findings
-            .flat_map(|it| [vec![it.heading(), it.statement()], it.details()].concat())
-            .collect()
-    };
-    let (listed, rest) = open.split_at(open.len().min(room));
-    let mut slides = Vec::new();
-    let mut chunks = listed.chunks(MAX_FINDINGS).peekable();
-    while let Some(items) = chunks.next() {
-        let cards: Vec<_> = items.iter().filter_map(|it| finding_card(it)).collect();
-        let is_last = chunks.peek().is_none();
-        let below = if is_last { print_rest(page, rest, RestRoom::SLIDE) } else { Vec::new() };
-        let content = SlideContent::Findings(cards, below.iter().map(|it| it.join(" ")).collect());
-        let mut slide = Slide { notes: notes(items), ..new_slide(content) };
-        if !slides.is_empty() {
-            tr!("slides-further-findings").clone_into(&mut slide.title);
-        }
-        slides.push(slide);
-    }
-    if let Some(last) = slides.last_mut() {
-        // Without a fix, no other slide says that nothing was fixed.
-        if page.fixed.entries.is_empty() {
-            last.footnote.clone_from(&page.fixed.heading);
-        }
-        last.notes.extend(notes(rest));
+/// Shows the rows of the board summary, and the paragraphs below them.
+fn finding_slides(brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
+    let rest = [page.rest(), page.revisions()].into_iter().flatten().map(paragraph_row);
+    let rows: Vec<_> = page.rows().iter().map(PrintedRow::new).chain(rest).collect();
+    let unfixed = brief.findings.iter().filter(|it| it.state != FindingState::Fixed);
+    let notes = unfixed.flat_map(|it| [vec![it.heading(), it.statement()], it.details()].concat());
+    let title = if page.status.is_empty() { tr!("brief-field-planned") } else { &page.status };
+    let mut slides = row_slides(tr!("brief-findings"), title, &rows, notes.collect());
+    // Without a fix, no other slide need say that nothing was fixed.
+    if let Some(last) = slides.last_mut().filter(|_| page.fixed.entries.is_empty()) {
+        last.footnote.clone_from(&page.fixed.heading);
     }
     slides
 }
 
-fn finding_card(item: &OpenItem) -> Option<FindingCard> {
-    let sequel = if item.state == Some(FindingState::Accepted) {
-        (tr!("board-accepted"), item.action.clone())
-    } else {
-        let promise =
-            join_filled(&[&item.owner, &join_filled(&[&item.due, item.warning()], ", ")], " · ");
-        (tr!("reports-action"), join_filled(&[&item.action_with_count(), &promise], "\n"))
+fn paragraph_row(it: PageParagraph) -> PrintedRow {
+    let label = it.lead.trim_end_matches([':', '.']).to_owned();
+    // The text of the further findings has their cost too.
+    let text = if it.entries.join("; ") == it.text { it.entries.join("\n") } else { it.text };
+    PrintedRow { label, text, ..PrintedRow::default() }
+}
+
+/// Returns as many slides as `rows` need. The first has the `notes`.
+fn row_slides(
+    topic: &'static str,
+    title: &str,
+    rows: &[PrintedRow],
+    mut notes: Vec<String>,
+) -> Vec<Slide> {
+    let compose = |(nth, rows)| Slide {
+        topic,
+        title: if nth == 0 { title.to_owned() } else { tr!("slides-continued", title = title) },
+        content: SlideContent::Rows(rows),
+        footnote: String::new(),
+        notes: std::mem::take(&mut notes),
     };
-    Some(FindingCard {
-        severity: item.severity?,
-        title: one_line(&item.title, MAX_LINE),
-        text: item.detail.clone(),
-        sequel,
-    })
+    split_rows(rows).into_iter().enumerate().map(compose).collect()
 }
 
 fn decision_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Option<Slide> {

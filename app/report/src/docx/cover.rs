@@ -30,22 +30,16 @@ impl WordFile {
         panel.push_row([Cell::new(lines).fill(PANEL)]);
         self.push_table_and_gap(panel.margins([1300, 560, 560, 560]));
         self.logo(document);
-        self.facts(&cover.facts, 0);
+        self.facts(&cover.facts);
         self.contents(document);
     }
 
-    /// Writes the table of contents with a link to each section. Only Word knows the page numbers;
-    /// it adds them when the user updates the table. An update on opening would make Word show a
-    /// warning.
+    /// Writes the table of contents, with a link to each section. It is no `TOC` field, because
+    /// other programs than Word don't update the page numbers in one when they open the file.
     fn contents(&mut self, document: &Document) {
         self.push_text(Style::TocHeading, tr!("reports-contents"));
         for (nth, heading) in document.contents().into_iter().enumerate() {
-            let mut entry = Paragraph::new(Style::Toc1);
-            if nth == 0 {
-                entry = entry.runs(Run::field_start("TOC \\o \"1-1\" \\h"));
-            }
-            self.push(entry.link(nth, Run::text(heading)));
+            self.push(Paragraph::new(Style::Toc1).link(nth, Run::text(heading)));
         }
-        self.push(Paragraph::new(Style::Gap).run(Run::field_end()));
     }
 }

@@ -165,10 +165,16 @@ impl Paragraph {
         self.runs(Run::field_start(instruction)).runs([Run::text("1"), Run::field_end()])
     }
 
-    /// Adds a link to the bookmark with this number.
+    /// Adds `run` and a page number, as a link to the bookmark with this number. Only the reader's
+    /// program knows the page, so the field asks to be updated when the file is opened.
     pub(super) fn link(self, bookmark: usize, run: Run) -> Self {
-        let link =
-            format!("<w:hyperlink w:anchor=\"_Toc{bookmark:09}\">{}</w:hyperlink>", run.into_xml());
+        let [_, instruction, separator] =
+            Run::field_start(&format!("PAGEREF _Toc{bookmark:09} \\h"));
+        let start = Run::of_xml("<w:fldChar w:fldCharType=\"begin\" w:dirty=\"true\"/>");
+        let runs =
+            [run, Run::tab(), start, instruction, separator, Run::text("–"), Run::field_end()];
+        let runs: String = runs.into_iter().map(Run::into_xml).collect();
+        let link = format!("<w:hyperlink w:anchor=\"_Toc{bookmark:09}\">{runs}</w:hyperlink>");
         Self { content: self.content + &link, ..self }
     }
 
@@ -216,6 +222,9 @@ impl Paragraph {
 /// A cell of a table.
 pub(super) struct Cell {
     paragraphs: Vec<Paragraph>,
+    /// Number of columns that it takes.
+    span: usize,
+    is_ruled: bool,
     fill: Option<String>,
 }
 
@@ -226,7 +235,16 @@ impl Cell {
             // Word refuses a file in which a cell has no paragraph.
             paragraphs.push(Paragraph::new(Style::Gap));
         }
-        Self { paragraphs, fill: None }
+        Self { paragraphs, span: 1, is_ruled: false, fill: None }
+    }
+
+    pub(super) fn span(self, span: usize) -> Self {
+        Self { span, ..self }
+    }
+
+    /// Draws a line above it.
+    pub(super) fn ruled(self) -> Self {
+        Self { is_ruled: true, ..self }
     }
 
     /// Sets the colour of the background, given as `#rrggbb`.
@@ -237,7 +255,11 @@ impl Cell {
     fn into_xml(self, width: usize) -> String {
         let width = format!("<w:tcW w:w=\"{width}\" w:type=\"dxa\"/>");
         let content: String = self.paragraphs.into_iter().map(Paragraph::into_xml).collect();
-        format!("<w:tc>{}{content}</w:tc>", properties("tcPr", [Some(width), self.fill]))
+        let span = (self.span > 1).then(|| format!("<w:gridSpan w:val=\"{}\"/>", self.span));
+        let rule =
+            "<w:tcBorders><w:top w:val=\"single\" w:sz=\"4\" w:color=\"E2E2DD\"/></w:tcBorders>";
+        let format = [Some(width), span, self.is_ruled.then(|| rule.to_owned()), self.fill];
+        format!("<w:tc>{}{content}</w:tc>", properties("tcPr", format))
     }
 }
 
@@ -274,11 +296,15 @@ impl WordTable {
     }
 
     fn push(&mut self, format: &str, cells: impl IntoIterator<Item = Cell>) {
-        // Every row has one cell for each column.
-        let cells = cells.into_iter().chain(std::iter::repeat_with(|| Cell::new([])));
-        let cells: String =
-            self.widths.iter().zip(cells).map(|(width, it)| it.into_xml(*width)).collect();
-        self.rows.extend(["<w:tr><w:trPr>", format, "</w:trPr>", &cells, "</w:tr>"]);
+        self.rows.extend(["<w:tr><w:trPr>", format, "</w:trPr>"]);
+        // The cells of every row fill all columns.
+        let mut widths = self.widths.as_slice();
+        for cell in cells.into_iter().chain(std::iter::repeat_with(|| Cell::new([]))) {
+            let Some((own, rest)) = widths.split_at_checked(cell.span) else { break };
+            self.rows += &cell.into_xml(own.iter().sum());
+            widths = rest;
+        }
+        self.rows += "</w:tr>";
     }
 
     /// Returns nothing for a table without rows, which Word refuses.

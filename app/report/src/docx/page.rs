@@ -1,6 +1,7 @@
 //! The board summary in Word. Its styles give lines fixed heights, so that its height hardly
 //! depends on the reader's fonts.
 
+use muster_core::result::page::PageParagraph;
 use muster_pdf_call::PdfError;
 
 use super::{
@@ -14,9 +15,9 @@ use crate::{
     page::{PrintedList, PrintedPage, PrintedRow, print_mark},
 };
 
-/// Widths of severity, text, date and cost, in twentieths of a point.
-const COLUMNS: [usize; 4] = [1000, 5238, 1900, 1500];
-const COLUMNS_WITHOUT_COST: [usize; 3] = [1000, 6738, 1900];
+/// Widths of severity, title, date and cost, in twentieths of a point.
+const COLUMNS: [usize; 4] = [1000, 4738, 2600, 1300];
+const COLUMNS_WITHOUT_COST: [usize; 3] = [1000, 6038, 2600];
 const ESSENTIALS_WIDTH: usize = 3240;
 
 impl WordFile {
@@ -37,21 +38,27 @@ impl WordFile {
             self.push_spaced(8, table.margins([140, 200, 140, 200]));
         }
         self.scores_and_essentials(page)?;
+        self.push_all(page.above_rows.iter().map(remark));
         if !page.rows.is_empty() {
             let total = muted(&format!("   {}", page.total)).size(18);
             self.push(
                 Paragraph::new(Style::SummaryHeading).runs([bold(&page.open_heading), total]),
             );
-            let columns: &[usize] = if page.has_costs() { &COLUMNS } else { &COLUMNS_WITHOUT_COST };
-            let mut table = WordTable::new(TableStyle::RuledTable, columns);
+            let has_costs = page.rows.iter().flat_map(|it| &it.cost).any(|it| !it.is_empty());
+            let columns: &[usize] = if has_costs { &COLUMNS } else { &COLUMNS_WITHOUT_COST };
+            let mut table = WordTable::new(TableStyle::OpenTable, columns);
             for row in &page.rows {
-                table.push_row(open_row(row));
+                table.push_row(first_line(row));
+                let work = row.work.iter().map(|it| line(Style::SummarySmall, it, muted));
+                let texts =
+                    [line(Style::SummarySmall, &row.text, Run::text)].into_iter().chain(work);
+                let gap = Paragraph::new(Style::Gap).line_height(70);
+                let texts = Cell::new(texts.flatten().chain([gap])).span(columns.len() - 1);
+                table.push_row([Cell::new([Paragraph::new(Style::Gap).line_height(70)]), texts]);
             }
-            self.push_spaced(3, table.margins([80, 0, 80, 40]));
+            self.push_spaced(3, table.margins([0, 0, 0, 40]));
         }
         self.push_all(page.below_rows.iter().map(remark));
-        self.push_all(page.lists.iter().flat_map(marked_list));
-        self.push_all(page.remarks.iter().map(remark));
         let footnote = format!("{}\n{}", page.footnote, page.frame.signature);
         self.push_text(Style::SummaryFootnote, &footnote);
         Ok(())
@@ -88,26 +95,30 @@ impl WordFile {
     }
 }
 
-fn remark([lead, text]: &[String; 2]) -> Paragraph {
-    Paragraph::new(Style::SummaryRemark).runs([bold(&format!("{lead} ")), Run::text(text)])
+fn remark(it: &PageParagraph) -> Paragraph {
+    let lead = bold(&format!("{} ", it.lead));
+    let lead = if it.is_alert { lead.color(ALERT) } else { lead };
+    Paragraph::new(Style::SummaryRemark).runs([lead, Run::text(&it.text)])
 }
 
-fn open_row(row: &PrintedRow) -> [Cell; 4] {
-    let mut texts = vec![
-        line(Style::SummaryText, &row.title, if row.is_bold { bold } else { Run::text }),
-        line(Style::SummaryText, &row.detail, Run::text),
-    ];
-    texts.extend(row.work.iter().map(|it| line(Style::SummarySmall, it, muted)));
+/// Returns the cells of a row's first line. It stays on the page of the text below it.
+fn first_line(row: &PrintedRow) -> [Cell; 4] {
     let [due, cost] = [&row.due, &row.cost].map(|[value, warning]| {
-        let warning = line(Style::SummaryText, warning, |it| Run::text(it).color(ALERT));
-        line(Style::SummaryText, value, Run::text).into_iter().chain(warning)
+        let joint = if value.is_empty() || warning.is_empty() { "" } else { " · " };
+        vec![Run::text(&format!("{value}{joint}")), Run::text(warning).color(ALERT)]
     });
-    [
-        Cell::new([Paragraph::new(Style::SummarySmall).runs(row.severity.map(severity_run))]),
-        Cell::new(texts.into_iter().flatten()),
-        Cell::new(due),
-        Cell::new(cost.map(|it| it.align(CellAlign::End))),
-    ]
+    let label = row.severity.map_or_else(|| muted(&row.label), severity_run);
+    let cells = [
+        (vec![label], CellAlign::Start),
+        (vec![bold(&row.title)], CellAlign::Start),
+        (due, CellAlign::End),
+        (cost, CellAlign::End),
+    ];
+    cells.map(|(runs, align)| {
+        let gap = Paragraph::new(Style::Gap).line_height(70).keep_with_next();
+        let text = Paragraph::new(Style::SummarySmall).runs(runs).align(align).keep_with_next();
+        Cell::new([gap, text]).ruled()
+    })
 }
 
 fn marked_list(list: &PrintedList) -> Vec<Paragraph> {

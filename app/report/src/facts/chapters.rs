@@ -22,7 +22,7 @@ pub(crate) struct SubjectFacts {
     pub question: NodeId,
     /// Number or name of its level.
     pub rating: String,
-    /// The framework's description of that level; may be empty.
+    /// The rating as a statement; may be empty.
     pub sentence: String,
     /// Set if the rating falls short.
     pub gap: Option<Shortfall>,

@@ -1,16 +1,14 @@
 //! The value that counts for each question, without the answers behind it.
 
-use std::collections::BTreeSet;
-
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_core::{
     brief::source_numbers,
     people::assignment::LeftOut,
+    result::justifications::justification,
     text::{i18n::tr, labels},
 };
 use muster_model::snapshot::Review;
 use muster_scoring::{
-    answer::AnswerValue,
     framework::Node,
     score::{QuestionOutcome, QuestionValue},
 };
@@ -104,10 +102,7 @@ pub(crate) fn gather_values(source: ReportSource<'_>) -> Vec<CountedValue> {
                 .to_owned(),
             position: position.map(|(index, count)| ScalePosition { index, count }),
             justification: if has_statement {
-                agreed_reason(review, &node.id)
-                    .or_else(|| imported_reason(review, &node.id))
-                    .or_else(|| source.workspace.own_exclusion_reason(review, &node.id))
-                    .unwrap_or_default()
+                justification(source.workspace, review, &node.id)
             } else {
                 String::new()
             },
@@ -177,28 +172,4 @@ fn source_rating(review: &Review, node: &NodeId) -> Option<String> {
         Some(target) => tr!("brief-in-file-target", score = score, target = target),
         None => tr!("brief-in-file", score = score),
     })
-}
-
-/// Returns the reason that a facilitator wrote for the agreed answer to `question`.
-fn agreed_reason(review: &Review, question: &NodeId) -> Option<String> {
-    let (agreement, _, _) = review.dossier.agreed.get(question)?.first()?;
-    let reasons = [agreement.reason.as_str(), reason_of(agreement.value.as_ref()?)];
-    reasons.into_iter().find(|it| !it.is_empty()).map(str::to_owned)
-}
-
-/// Returns the reasons that an imported table gives for `question`. Its other notes stay in the
-/// record.
-fn imported_reason(review: &Review, question: &NodeId) -> Option<String> {
-    if !review.is_imported() {
-        return None;
-    }
-    let answers = review.answers_with_free_text(question);
-    // Sorted, so that their order says nothing about who gave them.
-    let reasons: BTreeSet<&str> = answers.iter().flat_map(|(_, it)| it.justifications()).collect();
-    Some(Vec::from_iter(reasons).join("\n"))
-}
-
-/// Returns the reason why a question doesn't apply; empty for other answers.
-fn reason_of(value: &AnswerValue) -> &str {
-    if let AnswerValue::NotApplicable { reason } = value { reason } else { "" }
 }

@@ -1,15 +1,18 @@
 //! The document as JSON, which the typst template reads as `report.json`. Characters that no font
 //! has are replaced.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{collections::BTreeMap, sync::Arc};
 
 use muster_base::{names::is_invisible, time::Date};
 use muster_core::text::{i18n::tr, labels};
+use muster_pdf_call::Photo;
 use muster_scoring::answer::judgement::Severity;
 use serde_json::{Value, json};
 
-use crate::document::{
-    Block, CellAlign, Document, DocumentCell, LineStyle, Table, severity_colors,
+use super::photo_name;
+use crate::{
+    document::{Block, CellAlign, Document, DocumentCell, LineStyle, Table, severity_colors},
+    photos::printed_size,
 };
 
 const SEVERITIES: [Severity; 4] =
@@ -18,8 +21,7 @@ const SEVERITIES: [Severity; 4] =
 /// Returns whether a character can be shown.
 type HasGlyph<'a> = &'a dyn Fn(char) -> bool;
 
-/// Converts `document` to JSON for the template. A last section lists the characters that can't be
-/// shown.
+/// Converts `document` to JSON for the template.
 ///
 /// `logo` is the name of the file with the logo.
 pub(super) fn template_data(
@@ -27,8 +29,8 @@ pub(super) fn template_data(
     logo: Option<&str>,
     has_glyph: HasGlyph<'_>,
 ) -> Value {
-    let mut writer = TemplateWriter { has_glyph, missing: BTreeSet::new() };
-    let mut sections: Vec<Value> = document
+    let mut writer = TemplateWriter { has_glyph, photos: 0 };
+    let sections: Vec<Value> = document
         .sections
         .iter()
         .map(|section| {
@@ -37,7 +39,8 @@ pub(super) fn template_data(
             json!({ "title": writer.text(&section.heading), "gauge": gauge, "blocks": blocks })
         })
         .collect();
-    let mut out = json!({
+    json!({
+        "sections": sections,
         "title": writer.text(&document.title),
         "subtitle": writer.text(&document.subtitle),
         "date": document.date.parse::<Date>().map_or((2000, 1, 1), Date::parts),
@@ -57,39 +60,24 @@ pub(super) fn template_data(
             "summary": tr!("report-section-summary"),
             "logo": tr!("report-logo"),
         },
-    });
-    if !writer.missing.is_empty() {
-        let codes: Vec<String> =
-            writer.missing.iter().map(|it| format!("U+{:04X}", u32::from(*it))).collect();
-        let n = codes.len();
-        let codes = codes.join(", ");
-        let text = tr!("reports-missing-characters-listed", n = n, codes = codes);
-        let block = json!({ "kind": "note", "text": writer.text(&text) });
-        sections.push(
-            json!({ "title": tr!("reports-missing-characters"), "gauge": null, "blocks": [block] }),
-        );
-    }
-    if let Some(object) = out.as_object_mut() {
-        object.insert("sections".to_owned(), Value::Array(sections));
-    }
-    out
+    })
 }
 
 struct TemplateWriter<'a> {
     has_glyph: HasGlyph<'a>,
-    /// Characters that no font has.
-    missing: BTreeSet<char>,
+    /// Number of photos so far.
+    photos: usize,
 }
 
 impl TemplateWriter<'_> {
     /// Returns `text` with missing characters replaced, and with possible line breaks in long
     /// words.
-    fn text(&mut self, text: &str) -> String {
+    fn text(&self, text: &str) -> String {
         break_long_words(&self.printable(text))
     }
 
     /// Returns `text` with missing characters replaced.
-    fn printable(&mut self, text: &str) -> String {
+    fn printable(&self, text: &str) -> String {
         let mut out = String::with_capacity(text.len());
         for character in text.chars() {
             if character == '\n' || (self.has_glyph)(character) {
@@ -97,18 +85,17 @@ impl TemplateWriter<'_> {
             } else if character.is_whitespace() {
                 out.push(' ');
             } else if !character.is_control() && !is_invisible(character) {
-                self.missing.insert(character);
                 out.push(if (self.has_glyph)('□') { '□' } else { '?' });
             }
         }
         out
     }
 
-    fn texts(&mut self, all: &[String]) -> Vec<String> {
+    fn texts(&self, all: &[String]) -> Vec<String> {
         all.iter().map(|it| self.text(it)).collect()
     }
 
-    fn pairs(&mut self, all: &[(String, String)]) -> Vec<[String; 2]> {
+    fn pairs(&self, all: &[(String, String)]) -> Vec<[String; 2]> {
         all.iter().map(|(label, value)| [self.text(label), self.text(value)]).collect()
     }
 
@@ -121,10 +108,19 @@ impl TemplateWriter<'_> {
             Block::List(all) => json!({ "kind": "list", "items": self.texts(all) }),
             Block::Facts(all) => json!({ "kind": "facts", "items": self.pairs(all) }),
             Block::Aside(text) => json!({ "kind": "aside", "text": self.text(text) }),
-            Block::Finding(it) => json!({
-                "kind": "finding", "severity": severity_json(it.severity), "title": self.text(&it.title),
-                "reference": self.text(&it.reference), "fields": self.pairs(&it.fields),
-            }),
+            Block::Finding(it) => {
+                let mut describe = |(caption, photo): &(String, Arc<Photo>)| {
+                    self.photos += 1;
+                    let (file, (width, _)) = (photo_name(self.photos - 1), printed_size(photo));
+                    json!({ "file": file, "width": width, "caption": self.text(caption) })
+                };
+                let photos: Vec<Value> = it.photos.iter().map(&mut describe).collect();
+                json!({
+                    "kind": "finding", "severity": badge_json(it.badge()), "title": self.text(&it.title),
+                    "reference": self.text(&it.reference), "fields": self.pairs(&it.fields),
+                    "photos": photos, "photos_after": it.photos_after,
+                })
+            }
             Block::Table(it) => self.table(it),
             Block::Chart(scene) => json!({
                 "kind": "chart", "svg": self.printable(&scene.svg()), "alt": self.text(&scene.describe()),
@@ -135,7 +131,7 @@ impl TemplateWriter<'_> {
     }
 
     /// Makes all texts in `value` printable.
-    fn value(&mut self, value: Value) -> Value {
+    fn value(&self, value: Value) -> Value {
         match value {
             Value::String(it) => self.text(&it).into(),
             Value::Array(all) => all.into_iter().map(|it| self.value(it)).collect(),
@@ -144,7 +140,7 @@ impl TemplateWriter<'_> {
         }
     }
 
-    fn table(&mut self, it: &Table) -> Value {
+    fn table(&self, it: &Table) -> Value {
         let columns: Vec<Value> = it
             .columns
             .iter()
@@ -156,11 +152,11 @@ impl TemplateWriter<'_> {
                 json!({ "title": self.text(&column.title), "share": column.share, "align": align })
             })
             .collect();
-        let mut cell = |cell: &DocumentCell| -> Value {
+        let cell = |cell: &DocumentCell| -> Value {
             cell.lines.iter().map(|(style, text)| line_json(*style, &self.text(text))).collect()
         };
         let rows: Vec<Vec<Value>> =
-            it.rows.iter().map(|row| row.iter().map(&mut cell).collect()).collect();
+            it.rows.iter().map(|row| row.iter().map(cell).collect()).collect();
         json!({ "kind": "table", "caption": self.text(&it.caption), "columns": columns, "rows": rows })
     }
 }
@@ -196,8 +192,11 @@ fn break_long_words(text: &str) -> String {
 }
 
 fn severity_json(severity: Severity) -> Value {
-    let [fill, ink] = severity_colors(severity);
-    json!({ "label": labels::severity(severity), "fill": fill, "ink": ink })
+    badge_json((labels::severity(severity), severity_colors(severity)))
+}
+
+fn badge_json((label, [fill, ink]): (&str, [&str; 2])) -> Value {
+    json!({ "label": label, "fill": fill, "ink": ink })
 }
 
 fn line_json(style: LineStyle, text: &str) -> Value {
@@ -219,11 +218,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn characters_without_a_glyph_are_replaced_and_listed() {
+    fn characters_without_a_glyph_are_replaced() {
         let document = Document { title: "李 and 李".to_owned(), ..Document::default() };
         let data = template_data(&document, None, &|it| it != '李').to_string();
-        for text in ["□ and □", "no font for 1 character.", "U+674E"] {
-            assert!(data.contains(text), "{data}");
-        }
+        assert!(data.contains("□ and □"), "{data}");
     }
 }

@@ -92,9 +92,8 @@ pub(super) fn describe_follow_ups(source: ReportSource<'_>, view: &PlanView) -> 
     if let Some(it) = &view.request {
         lines.push(tr!("plan-requested-on", day = labels::format_day(it.day), text = &it.text));
     }
-    for (dimension, text) in plan.paragraphs(source.review.id) {
-        let title = labels::node_title(source.framework, dimension);
-        lines.push(format!("{}: {text}", tr!("why-paragraph-on", title = title)));
+    for (place, text) in source.workspace.written_paragraphs(source.review) {
+        lines.push(format!("{}: {text}", labels::name_paragraph(source.framework, &place)));
     }
     for action in plan.actions.values() {
         lines.extend(

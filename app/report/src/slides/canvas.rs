@@ -167,9 +167,14 @@ impl SlideArea {
         })
     }
 
-    /// Returns as much of `text` as fits.
-    pub(super) fn clip(self, text: SlideText<'_>) -> String {
-        self.fit(&[text]).into_iter().filter_map(|(_, fitted)| fitted).map(|it| it.text).collect()
+    /// Returns the height that `texts` need at its width.
+    pub(super) fn height_of(self, texts: &[SlideText<'_>]) -> f32 {
+        let height = |(text, fitted): (SlideText<'_>, Option<FittedText>)| {
+            text.space_above * to_float(text.text.lines().count())
+                + text.size.points() * LINE_HEIGHT * to_float(fitted.map_or(1, |it| it.lines))
+        };
+        Self { height: 100.0 * HEIGHT, ..self }.fit(texts).into_iter().map(height).sum::<f32>()
+            + 1.0
     }
 
     /// Fits the `texts` that aren't empty below each other. Those for which no line is left get

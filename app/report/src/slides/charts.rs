@@ -22,6 +22,8 @@ const CHART_WIDTH: f32 = 570.0;
 const CHART_BOTTOM: f32 = HEIGHT - 42.0;
 /// Three lines: more would crowd the chart.
 const SUMMARY_HEIGHT: f32 = 56.0;
+/// Height of all rows of the plan.
+const PLAN_HEIGHT: f32 = HEIGHT - 58.0;
 /// The time axis of the plan.
 const TIME: Axis = Axis { left: 400.0, width: 340.0 };
 
@@ -60,6 +62,20 @@ impl Axis {
         }
         canvas.matching_texts(&names);
     }
+}
+
+/// Returns whether the room above the chart of the scores holds all of `summary`.
+pub(crate) fn holds_summary(summary: &str) -> bool {
+    area(0.0, 0.0, WIDTH, SUMMARY_HEIGHT).holds(&[Small.text(summary)])
+}
+
+/// Returns the number of rows that a slide of the plan holds, if it has these `titles`.
+pub(crate) fn count_plan_rows<'a>(titles: impl Iterator<Item = &'a str>) -> usize {
+    let column = area(0.0, 0.0, TIME.left - 14.0, 0.0);
+    // A title leaves one line for the owner.
+    let needed =
+        titles.map(|it| column.height_of(&[Small.text(it).bold()]) + 16.0).fold(0.0, f32::max);
+    (1..=6).rfind(|it| needed * to_float(*it) <= PLAN_HEIGHT).unwrap_or(1)
 }
 
 pub(super) fn draw_scores(canvas: &mut Canvas<'_>, slide: &ScoreSlide) {
@@ -169,7 +185,7 @@ pub(super) fn draw_plan(canvas: &mut Canvas<'_>, slide: &PlanSlide) {
 fn draw_timeline(canvas: &mut Canvas<'_>, slide: &PlanSlide) {
     let top = 22.0;
     let count = to_float(slide.rows.len());
-    let height = ((HEIGHT - top - 36.0) / count).min(76.0);
+    let height = (PLAN_HEIGHT / count).min(100.0);
     let bottom = top + height * count;
     let muted = |text| [Small.text(text).ink(Ink::Muted)];
     let costs = |y, height| area(TIME.x(1.0) + 4.0, y, WIDTH - TIME.x(1.0) - 4.0, height).right();
@@ -182,15 +198,12 @@ fn draw_timeline(canvas: &mut Canvas<'_>, slide: &PlanSlide) {
             canvas.rect(area(x, top, width, bottom - top), Ink::Grey(4));
         }
     }
-    // A title leaves one line for the owner.
-    let room = area(0.0, 0.0, TIME.left - 14.0, height - 14.0);
-    let clipped: Vec<_> =
-        slide.rows.iter().map(|it| room.clip(Small.text(&it.title).bold())).collect();
     let mut titles = Vec::new();
-    for (nth, (row, title)) in slide.rows.iter().zip(&clipped).enumerate() {
+    for (nth, row) in slide.rows.iter().enumerate() {
         let y = top + height * to_float(nth);
         canvas.rule(0.0, y, WIDTH);
-        let texts = [Body.text(title).bold(), Small.text(&row.owner).ink(Ink::Muted).below(1.0)];
+        let texts =
+            [Body.text(&row.title).bold(), Small.text(&row.owner).ink(Ink::Muted).below(1.0)];
         titles.push((area(0.0, y, TIME.left - 14.0, height).middle(), texts));
         draw_due(canvas, row, y + height / 2.0);
         canvas.text(
@@ -223,6 +236,6 @@ fn draw_due(canvas: &mut Canvas<'_>, row: &TimelineRow, y: f32) {
     }
     let label = [Small.text(&row.due).ink(ink)];
     let beside = area(x + 13.0, y - 8.0, TIME.x(1.0) - x, 16.0);
-    let above = area(TIME.left, y - 24.0, TIME.width, 16.0);
+    let above = area(x + 7.0 - TIME.width, y - 24.0, TIME.width, 16.0).right();
     canvas.text(if beside.holds(&label) { beside } else { above }, &label);
 }

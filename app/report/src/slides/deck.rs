@@ -3,9 +3,11 @@
 //! Positions on an axis are shares from 0 to 1. Empty texts aren't drawn.
 
 use muster_core::charts::scores::ScoreChart;
-use muster_scoring::answer::judgement::Severity;
 
-use crate::{logo::Logo, page::PrintedList};
+use crate::{
+    logo::Logo,
+    page::{PrintedList, PrintedRow},
+};
 
 /// A cover slide and the slides after it.
 pub(crate) struct SlideDeck {
@@ -44,9 +46,7 @@ pub(crate) struct Slide {
 
 pub(crate) enum SlideContent {
     Scores(Box<ScoreSlide>),
-    Lists(Vec<PrintedList>),
-    /// The cards, and sentences about the findings and gaps that have none.
-    Findings(Vec<FindingCard>, Vec<String>),
+    Rows(Vec<PrintedRow>),
     Plan(PlanSlide),
     Decision(DecisionSlide),
 }
@@ -62,16 +62,8 @@ pub(crate) struct ScoreSlide {
     pub summary: String,
 }
 
-pub(crate) struct FindingCard {
-    pub severity: Severity,
-
-    pub title: String,
-    pub text: String,
-    /// Heading and text of the lower part: the action, or else the next step.
-    pub sequel: (&'static str, String),
-}
-
 /// Actions on a time axis.
+#[derive(Default)]
 pub(crate) struct PlanSlide {
     /// Labels of equal periods.
     pub periods: Vec<String>,
@@ -81,7 +73,7 @@ pub(crate) struct PlanSlide {
     pub remark: String,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct TimelineRow {
     pub title: String,
     pub owner: String,

@@ -286,12 +286,14 @@ fn prepare_additions(
     let mut invitations = Vec::new();
     let mut routes = Vec::new();
     let shares = Shares { newcomers: Vec::new(), own, late };
-    let mut guests = AddGuests { people: Vec::new(), shares, routes: None, replaces: None };
+    let mut guests =
+        AddGuests { people: Vec::new(), titles: Vec::new(), shares, routes: None, replaces: None };
     for ((person, dimensions), row) in
         people.into_iter().zip(newcomers).zip(form.list.new_rows(known))
     {
         if let Some(route) = row.route {
             guests.people.push(person);
+            guests.titles.push(row.person.title.clone());
             guests.shares.newcomers.push(dimensions);
             routes.push(route);
         } else {
@@ -404,6 +406,7 @@ pub(super) fn replace_invitation(
             name: invite.name.clone(),
             address: invite::address_of(cx, &invite.name),
         }],
+        titles: Vec::new(),
         shares: Shares { newcomers: vec![invite.dimensions.clone()], ..Shares::default() },
         routes: cx.review().map(|it| (it.id, vec![route])),
         replaces: Some(id),

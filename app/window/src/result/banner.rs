@@ -195,7 +195,7 @@ fn draw_summary(
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
-    let summary = page.view.date_summary(&page.brief.summary);
+    let summary = page.view.dated_summary();
     let colors = theme::colors(ui);
     let why = if page.view.standing.tier.is_empty() {
         tr!("results-why")

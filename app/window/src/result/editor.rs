@@ -1,5 +1,5 @@
-//! The editors for the summary and for the paragraph on a dimension. Each takes the place of its
-//! text on Result.
+//! The editors for the summary, the paragraph on a dimension, and the facilitator's own sections.
+//! Each takes the place of its text on Result.
 //!
 //! One saves when the user leaves its fields, the page or the window, so colleagues never get half
 //! a sentence.
@@ -13,11 +13,11 @@ use egui::{Id, Ui};
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::{
     brief::Brief,
-    result::page::SUMMARY_ROOM,
-    text::i18n::tr,
+    text::{advice::Advice, i18n::tr, labels::join_filled},
     use_case::{Prepared, Saved},
 };
 use muster_model::{
+    content::action::sections_place,
     findings::{HideJudgement, WriteJudgement},
     plan::{WriteParagraph, WriteSummary},
     rights::Permission,
@@ -28,6 +28,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{PageState, ShownReview};
 use crate::{
+    files::{self, FileContent},
     page::PageContext,
     task::Task,
     theme::{self, icon},
@@ -51,6 +52,8 @@ pub struct Editors {
     shown: BTreeSet<EditorKey>,
     /// The editors that close once their text is on disk.
     closing: BTreeSet<EditorKey>,
+    /// The file that is being read, with the sections of this review.
+    reading: Option<(ReviewId, Task<FileContent, String>)>,
 }
 
 /// Input for the summary or a paragraph.
@@ -184,8 +187,9 @@ pub(super) fn leave_folded_paragraphs(
     cx: &mut PageContext<'_, PageState>,
     unfolded: Option<&NodeId>,
 ) {
-    let is_folded =
-        |(_, dimension): &EditorKey| dimension.is_some() && dimension.as_ref() != unfolded;
+    let is_folded = |(_, dimension): &EditorKey| {
+        dimension.as_ref().is_some_and(|it| Some(it) != unfolded && *it != sections_place())
+    };
     let folded: Vec<_> = cx.page_state.page.editors.shown.extract_if(.., is_folded).collect();
     for key in folded {
         save_and_close(cx, key);
@@ -323,15 +327,73 @@ pub(super) fn draw_paragraph(
         "" => tr!("why-paragraph-write"),
         _ => tr!("why-paragraph-edit"),
     };
+    draw_toggle(ui, cx, label, key, stored);
+}
+
+/// Draws the link to the facilitator's own sections of the report, and their editor.
+pub(super) fn draw_sections(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, brief: &Brief) {
+    let Some(shown) = cx.shown().filter(|it| may_write(cx, *it)) else { return };
+    let key = (shown.review.id, Some(sections_place()));
+    let stored = brief.paragraphs.get(&sections_place()).map_or("", String::as_str);
+    let is_open = cx.page_state.page.editors.get(&key).is_some();
+    take_sections_from_file(cx);
+    ui.scope(|ui| {
+        let label = tr!("why-sections");
+        draw_editor(ui, cx, &key, |ui, _, editor| vec![draw_text(ui, editor, label, stored)]);
+    });
+    ui.horizontal(|ui| {
+        ui.spacing_mut().item_spacing.x = theme::L;
+        let label = match stored {
+            _ if is_open => tr!("why-paragraph-done"),
+            "" => tr!("why-sections-write"),
+            _ => tr!("why-sections-edit"),
+        };
+        draw_toggle(ui, cx, label, key, stored);
+        if is_open && Button::link(tr!("why-sections-read")).ui(ui).clicked() {
+            let file = files::open_file(ui.ctx(), tr!("why-sections"));
+            cx.page_state.page.editors.reading = Some((shown.review.id, file));
+        }
+    });
+}
+
+/// Adds the text of the chosen file to the editor of the sections.
+fn take_sections_from_file(cx: &mut PageContext<'_, PageState>) {
+    let editors = &mut cx.page_state.page.editors;
+    let Some((review, mut task)) = editors.reading.take_if(|(_, it)| !it.poll().is_running())
+    else {
+        return;
+    };
+    let decode = |file: FileContent| {
+        let decoded = muster_base::text::decode(&file.bytes);
+        decoded.map(|it| it.text.into_owned()).ok_or_else(|| tr!("why-sections-no-text").to_owned())
+    };
+    match task.take().map(|it| it.and_then(decode)) {
+        Some(Ok(text)) => {
+            if let Some(editor) = editors.open.get_mut(&(review, Some(sections_place()))) {
+                let [typed, ..] = &mut editor.typed.texts;
+                *typed = join_filled(&[typed, &text], "\n\n");
+            }
+        }
+        Some(Err(reason)) => cx.show_failure(Advice::new(reason, "")),
+        None => {}
+    }
+}
+
+/// Draws the link that opens the editor `key` with the `stored` text, or saves and closes it.
+fn draw_toggle(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    label: &str,
+    key: EditorKey,
+    stored: &str,
+) {
     if Button::link(label).ui(ui).clicked() {
         ui.ctx().request_repaint();
-        if is_open {
+        let editors = &mut cx.page_state.page.editors;
+        if editors.get(&key).is_some() {
             save_and_close(cx, key);
         } else {
-            cx.page_state
-                .page
-                .editors
-                .begin(key, [stored.to_owned(), String::new(), String::new()]);
+            editors.begin(key, [stored.to_owned(), String::new(), String::new()]);
         }
     }
 }
@@ -344,18 +406,16 @@ fn draw_text(ui: &mut Ui, editor: &mut Editor, label: &str, stored: &str) -> Id 
         stored.clone_into(typed);
         stored.clone_into(initial);
     }
-    let is_summary = editor.dimension.is_none();
-    let [hint, changed] = if is_summary {
-        [tr!("results-findings-summary-hint"), tr!("results-summary-changed")]
-    } else {
-        [tr!("why-paragraph-hint"), tr!("why-paragraph-changed")]
+    let (hint, changed, lines) = match &editor.dimension {
+        None => (tr!("results-findings-summary-hint"), tr!("results-summary-changed"), 3),
+        Some(it) if *it == sections_place() => {
+            (tr!("why-sections-hint"), tr!("why-paragraph-changed"), 8)
+        }
+        Some(_) => (tr!("why-paragraph-hint"), tr!("why-paragraph-changed"), 3),
     };
-    let field = field::area(ui, label, hint, 3, typed);
+    let field = field::area(ui, label, hint, lines, typed);
     // The scope keeps the ids of the fields below.
     ui.scope(|ui| {
-        if is_summary && !SUMMARY_ROOM.holds(typed) {
-            text::small(ui, &tr!("board-too-long", n = SUMMARY_ROOM.words));
-        }
         if stored != initial && stored != typed.trim() {
             feedback::note_card(ui, changed, stored);
         }

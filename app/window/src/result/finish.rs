@@ -7,10 +7,7 @@ use muster_base::time::Date;
 use muster_core::{
     caution::describe_caution,
     navigation::{self, screen::Screen},
-    result::{
-        finish::{RecoveredFinding, SignAndFinish},
-        page::{DECISION_ROOM, SUMMARY_ROOM},
-    },
+    result::finish::{RecoveredFinding, SignAndFinish},
     setup::updates::describe_older_devices,
     text::{advice::Advice, i18n::tr},
     use_case::{Prepared, Saved},
@@ -244,25 +241,14 @@ fn draw_texts(ui: &mut Ui, shown: ShownReview<'_>, today: Date, case: &mut SignA
     let request =
         shown.plan().and_then(|it| it.request(shown.review.id)).filter(|it| it.is_current(today));
     let fields = [
-        (
-            tr!("report-section-summary"),
-            tr!("results-findings-summary-hint"),
-            summary,
-            SUMMARY_ROOM,
-        ),
-        (tr!("brief-request"), "", request.map(|it| it.text.clone()), DECISION_ROOM),
+        (tr!("report-section-summary"), tr!("results-findings-summary-hint"), summary),
+        (tr!("brief-request"), "", request.map(|it| it.text.clone())),
     ];
-    for ((label, hint, stored, room), typed) in
+    for ((label, hint, stored), typed) in
         fields.into_iter().zip([&mut case.summary, &mut case.decision])
     {
         let mut text = typed.clone().or(stored).unwrap_or_default();
-        let is_changed = field::area(ui, label, hint, 3, &mut text).changed();
-        ui.scope(|ui| {
-            if !room.holds(&text) {
-                text::small(ui, &tr!("board-too-long", n = room.words));
-            }
-        });
-        if is_changed {
+        if field::area(ui, label, hint, 3, &mut text).changed() {
             *typed = Some(text);
         }
     }

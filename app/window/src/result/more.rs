@@ -1,11 +1,13 @@
-//! The rarely needed parts of Result: its menu with two dialogs, the links to further steps, and
+//! The rarely needed parts of Result: its menu with its dialogs, the links to further steps, and
 //! the footer.
 
 use egui::Ui;
 use muster_core::{next_step::NextStep, text::i18n::tr};
 use muster_model::{rights::Permission, snapshot::Phase};
 
-use super::{PageState, ResultPage, ShownReview, crosswalk_reading, sign_off};
+use super::{
+    PageState, ResultPage, ShownReview, crosswalk_reading, editor, justifications, sign_off,
+};
 use crate::{
     page::{PageContext, next_step, remedies, rights, tell},
     route::{Remedy, Route},
@@ -19,6 +21,8 @@ pub enum ResultDialog {
     Signatures,
     /// The answers by the categories of another framework.
     ReadAs,
+    /// The reasons of the Statement of Applicability.
+    Justifications,
 }
 
 impl ResultDialog {
@@ -26,6 +30,7 @@ impl ResultDialog {
         match self {
             Self::Signatures => tr!("results-signatures"),
             Self::ReadAs => tr!("results-as"),
+            Self::Justifications => tr!("report-section-applicability"),
         }
     }
 }
@@ -37,6 +42,7 @@ pub(super) fn draw_footer(
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
+    editor::draw_sections(ui, cx, &page.brief);
     let step = next_step::find(cx);
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing.x = theme::L;
@@ -61,7 +67,13 @@ pub(super) fn draw_menu(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown:
             cx.route(Route::AllQuestions);
             ui.close();
         }
-        for dialog in [ResultDialog::Signatures, ResultDialog::ReadAs] {
+        let may_justify = shown.framework.pack().statement_of_applicability
+            && shown.review.phase() != Phase::Finished
+            && cx.why_not(Permission::Judge).is_none();
+        let justifications = may_justify.then_some(ResultDialog::Justifications);
+        for dialog in
+            [ResultDialog::Signatures, ResultDialog::ReadAs].into_iter().chain(justifications)
+        {
             if picker::list_entry(ui, false, dialog.title()).clicked() {
                 cx.page_state.page.open(dialog);
                 ui.close();
@@ -86,10 +98,12 @@ pub(super) fn draw_dialog(
     shown: ShownReview<'_>,
 ) {
     let Some(open) = cx.page_state.page.dialog else { return };
-    let result = dialog::show(ui, open.title(), 620.0, |ui| {
+    let width = if open == ResultDialog::Justifications { 860.0 } else { 620.0 };
+    let result = dialog::show(ui, open.title(), width, |ui| {
         match open {
             ResultDialog::Signatures => sign_off::ui(ui, cx, shown),
             ResultDialog::ReadAs => crosswalk_reading::ui(ui, cx, shown),
+            ResultDialog::Justifications => return justifications::ui(ui, cx, shown),
         }
         dialog::only_button(ui, Button::secondary(tr!("shell-close")))
     });

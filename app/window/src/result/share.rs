@@ -20,7 +20,7 @@ use muster_base::{
 };
 use muster_core::{
     plan::PlanView,
-    result::{page::DECISION_ROOM, site_comparison},
+    result::site_comparison,
     text::{advice::Advice, i18n::tr},
     use_case::{FollowUp, Outcome, Prepared, Saved},
 };
@@ -322,9 +322,6 @@ fn draw_decision(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, input: &Repor
         .map(|(_, text)| text);
     let mut text = typed.or(stored.map(|it| &it.text)).cloned().unwrap_or_default();
     let response = field::area(ui, tr!("brief-request"), "", 3, &mut text);
-    if !DECISION_ROOM.holds(&text) {
-        text::small(ui, &tr!("board-too-long", n = DECISION_ROOM.words));
-    }
     if response.changed() {
         cx.page_state.share.decision = Some((review.id, text));
     }

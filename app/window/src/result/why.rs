@@ -60,6 +60,7 @@ fn draw_column(ui: &mut Ui, width: f32, content: impl FnOnce(&mut Ui)) {
 }
 
 fn draw_checklist(ui: &mut Ui, explanation: &Explanation) {
+    text::optional(ui, text::muted, &explanation.meaning);
     ui.horizontal_wrapped(|ui| text::heading(ui, &explanation.checklist_heading));
     for (nth, item) in explanation.checklist.iter().enumerate() {
         ui.push_id(nth, |ui| draw_item(ui, item));

@@ -59,6 +59,8 @@ pub enum JudgementKey {
     OutOfScope,
     /// The numbers that findings had in earlier versions of the review.
     FindingNumbers,
+    /// The reason why a control applies or doesn't, as a text.
+    Justification(NodeId),
 }
 
 impl JudgementKey {
@@ -79,6 +81,7 @@ impl JudgementKey {
             | Self::Marking
             | Self::JobTitle(_)
             | Self::Strength(_)
+            | Self::Justification(_)
             | Self::LeftOut(_) => true,
         }
     }

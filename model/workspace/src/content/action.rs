@@ -26,7 +26,7 @@ pub use self::{
     estimate::Estimate,
     follow_up::{
         DecisionRequest, FollowUpEntry, FollowUpKey, FollowUpValue, MAX_PARAGRAPH, MAX_REQUEST,
-        ReviewInterval, SavedUpdate, Verdict, WrittenSummary,
+        MAX_SECTIONS, ReviewInterval, SavedUpdate, Verdict, WrittenSummary, sections_place,
     },
     routine::{Completion, MAX_MONTHS, Routine, offered_routines, routine_entries},
 };

@@ -402,6 +402,8 @@ pub enum GuestEdit {
     Remove { name: String, dimensions: Vec<NodeId> },
     /// Assigns questions to a guest whom the same changeset may add.
     AssignByName { name: String, review: ReviewId, nodes: Vec<NodeId> },
+    /// Sets the job title of a guest whom the same changeset may add.
+    SetJobTitle { name: String, assessment: AssessmentId, review: ReviewId, title: String },
     /// Keeps the way in which guests answer a review, and their addresses. Only facilitators and
     /// owners can read both.
     SetRoute {

@@ -8,7 +8,7 @@ use muster_scoring::answer::{
 };
 
 use crate::{
-    content::action::MAX_TITLE,
+    content::action::{MAX_PARAGRAPH, MAX_TITLE},
     intent::{Changeset, Intent, IntentContext},
     rights::{
         Permission,
@@ -42,7 +42,12 @@ impl Intent for WriteJudgement {
         let review = judged_review(context.workspace, self.review)?;
         let mut parts = Vec::new();
         for (key, text) in &self.texts {
-            let line = one_line(text)?;
+            let line = if let JudgementKey::Justification(_) = key {
+                LimitedText::Reason.check_length(text, MAX_PARAGRAPH)?;
+                text.trim().to_owned()
+            } else {
+                one_line(text)?
+            };
             parts.push((key.clone(), (!line.is_empty()).then_some(JudgementValue::Text(line))));
         }
         prepare_changed(context, review, parts)

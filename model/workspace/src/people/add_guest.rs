@@ -15,6 +15,7 @@ use muster_scoring::{
 use super::{RevokeInvitation, sharing::Shares};
 use crate::{
     content::edit::{Contact, Edit, GuestEdit},
+    findings::judge::one_line,
     intent::{Changeset, Intent, IntentContext, check_answer},
     rights::{
         Permission, checked_name,
@@ -57,6 +58,8 @@ impl Intent for AddGuest {
 pub struct AddGuests {
     /// People with different names. Their addresses are kept only together with a route.
     pub people: Vec<Contact>,
+    /// The job title of each, for the report's list of participants; may be empty.
+    pub titles: Vec<String>,
     /// Their questions, and the change of the user's own.
     pub shares: Shares,
     /// A review, and the way in which each of them answers it; `None` leaves that open.
@@ -85,6 +88,16 @@ impl Intent for AddGuests {
                 changeset = changeset.then(Changeset::new(context, vec![Edit::Guest(edit)]));
             }
             guests.push(Contact { name, address: person.address.clone() });
+        }
+        let review = context.workspace.current_review().filter(|it| it.phase() != Phase::Finished);
+        for (guest, title) in guests.iter().zip(&self.titles) {
+            // A title that is too long is no reason to refuse the person.
+            let title = one_line(title).unwrap_or_default();
+            if let Some(review) = review.filter(|_| !title.is_empty()) {
+                let (name, assessment) = (guest.name.clone(), review.assessment);
+                let edit = GuestEdit::SetJobTitle { name, assessment, review: review.id, title };
+                changeset = changeset.then(Changeset::new(context, vec![Edit::Guest(edit)]));
+            }
         }
         if let Some((review, routes)) = &self.routes {
             let routed: Vec<_> = routes.iter().zip(guests).collect();

@@ -12,7 +12,8 @@ use super::ChangeActions;
 use crate::{
     content::action::{
         ActionEntry, DecisionRequest, FollowUpKey, FollowUpValue, MAX_PARAGRAPH, MAX_REQUEST,
-        PlanError, ReviewInterval, Routine, SavedUpdate, WrittenSummary,
+        MAX_SECTIONS, PlanError, ReviewInterval, Routine, SavedUpdate, WrittenSummary,
+        sections_place,
     },
     findings::{MAX_JUDGEMENT_TEXT, prepare_follow_up},
     intent::{Changeset, Intent, IntentContext},
@@ -143,7 +144,7 @@ fn permission_to_write(text: &str, review: ReviewId) -> Permission {
     if text.is_empty() { Permission::Judge } else { Permission::WriteFindings(review) }
 }
 
-/// Sets the report's paragraph on a dimension. An empty text removes it.
+/// Sets the report's paragraph on a dimension, or its own sections. An empty text removes it.
 ///
 /// # Errors
 ///
@@ -159,10 +160,13 @@ impl Intent for WriteParagraph {
     fn prepare(&self, context: &IntentContext<'_>) -> Result<Changeset, Refusal> {
         let text = self.text.trim().to_owned();
         context.workspace.may(permission_to_write(&text, self.review))?;
-        LimitedText::Paragraph.check_length(&text, MAX_PARAGRAPH)?;
+        let is_sections = self.dimension == sections_place();
+        let most = if is_sections { MAX_SECTIONS } else { MAX_PARAGRAPH };
+        LimitedText::Paragraph.check_length(&text, most)?;
         let review = context.workspace.review(self.review)?;
         let key = FollowUpKey::Paragraph(review.id, self.dimension.clone());
-        let value = (!text.is_empty()).then_some(FollowUpValue::Paragraph(text));
+        // Without an entry, the sections of the review before would come back.
+        let value = (is_sections || !text.is_empty()).then_some(FollowUpValue::Paragraph(text));
         Ok(prepare_follow_up(context, review.assessment, key, value))
     }
 }

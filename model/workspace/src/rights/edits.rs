@@ -123,6 +123,7 @@ fn permissions_for_guest(edit: &GuestEdit) -> Vec<Permission> {
             vec![Permission::Answer(*review, Some(*guest))]
         }
         GuestEdit::AssignByName { review, .. } => vec![Permission::Assign(*review)],
+        GuestEdit::SetJobTitle { .. } => vec![Permission::Judge],
         // The guest may be added in the same transaction.
         GuestEdit::AnswerByName { review, .. } => {
             vec![Permission::ImportReplies, Permission::Answer(*review, None)]

@@ -66,6 +66,10 @@ pub fn carry_over(
                 let key = successors.successor_of_node(node).map(JudgementKey::LeftOut);
                 key.map(|key| Setting::Judgement { key, value: value.clone() })
             }
+            Setting::Judgement { key: JudgementKey::Justification(node), value } => {
+                let key = successors.successor_of_node(node).map(JudgementKey::Justification);
+                key.map(|key| Setting::Judgement { key, value: value.clone() })
+            }
             Setting::Baselines(_) | Setting::Judgement { .. } => Some(setting.clone()),
             Setting::Fact { .. } => continue,
         };

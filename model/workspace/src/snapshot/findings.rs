@@ -33,7 +33,7 @@ use crate::{
     content::{
         action::{
             Action, ActionPlan, ActionState, FollowUpEntry, FollowUpKey, FollowUpValue,
-            WrittenSummary,
+            WrittenSummary, sections_place,
         },
         check::{CheckLog, CheckOutcome, LoggedCheck},
         finding::{FindingEntry, FindingField, FindingRecord, FindingState, Occasion, StateChange},
@@ -355,6 +355,17 @@ impl Workspace {
                 && self.kind_of(it) != ReviewKind::Estimate
         });
         all
+    }
+
+    /// Returns the facilitator's paragraphs for `review`, by their places. Her own sections are
+    /// those of the review before, until she changes them.
+    pub fn written_paragraphs(&self, review: &Review) -> BTreeMap<NodeId, String> {
+        let Some(plan) = self.plans.get(&review.assessment) else { return BTreeMap::new() };
+        let place = sections_place();
+        let sections = std::iter::successors(Some(review), |it| self.review_before(it))
+            .find_map(|review| plan.paragraphs(review.id).find(|(it, _)| **it == place));
+        let all = plan.paragraphs(review.id).chain(sections).filter(|(_, text)| !text.is_empty());
+        all.map(|(place, text)| (place.clone(), text.clone())).collect()
     }
 
     /// Returns the facilitator's summary of `review`.

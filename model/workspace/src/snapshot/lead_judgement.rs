@@ -105,15 +105,34 @@ impl Review {
         answers.into_iter().map(|(member, value)| (member, number(value))).collect()
     }
 
-    /// Returns whether `member` leads the review, and `question` was asked only of others.
+    /// Returns whether `member` leads the review, and `question` was asked only of others, or also
+    /// of colleagues who left her alone with it.
     fn is_guess(&self, framework: &Framework, member: MemberId, question: &NodeId) -> bool {
-        let is_assigned = self.inputs.as_ref().is_some_and(|it| it.assigned.contains(question));
-        is_assigned
-            && self.has_role(member, &[Role::Facilitator, Role::Owner])
-            && !self.is_asked_of(framework, member, question)
+        let inputs = self.inputs.as_ref().filter(|it| it.assigned.contains(question));
+        let Some(inputs) = inputs.filter(|_| self.is_lead(member)) else { return false };
+        let is_asked = |it: &MemberId| self.is_asked_of(framework, *it, question);
+        let may_answer = |it: &&MemberId| {
+            !self.is_lead(**it)
+                && self.lanes.contains_key(it)
+                && !self.has_role(**it, &[Role::Observer])
+        };
+        !is_asked(&member)
+            || given_answers(inputs, question).all(|(by, _)| by == member)
+                && self.assignments.keys().filter(may_answer).any(is_asked)
     }
 
-    /// Returns the leads who have answered `question` although it was asked only of others.
+    fn is_lead(&self, member: MemberId) -> bool {
+        self.has_role(member, &[Role::Facilitator, Role::Owner])
+    }
+
+    /// Returns whether one person has answered `question`, who leads the review.
+    pub fn is_answered_by_lead_alone(&self, question: &NodeId) -> bool {
+        let inputs = self.inputs.as_deref().filter(|_| !self.hides_answers());
+        let mut answers = inputs.into_iter().flat_map(|it| given_answers(it, question));
+        answers.next().is_some_and(|(member, _)| self.is_lead(member)) && answers.next().is_none()
+    }
+
+    /// Returns the leads whose answers to `question` are guesses.
     fn guessers(&self, framework: &Framework, question: &NodeId) -> Vec<MemberId> {
         let inputs = self.inputs.as_deref().filter(|_| !self.hides_answers());
         let members = inputs.into_iter().flat_map(|it| given_answers(it, question));

@@ -1,7 +1,7 @@
 //! Participation in a review: the members who have answered, those who haven't submitted, and those
 //! whose answers can't be read.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{
     ids::{DeviceId, MemberId, NodeId},
@@ -97,11 +97,17 @@ impl Workspace {
     }
 
     /// Counts the people who were asked in `review`, with those who never took up their invitation.
+    /// Someone who only interviews others isn't one of them.
     pub fn count_asked(&self, review: &Review) -> usize {
         let Some(framework) = self.framework_of(review) else { return 0 };
+        let answers = review.lanes.values().flat_map(|it| it.counted.values());
+        let recordings = answers.filter_map(|it| it.now.answer.as_ref()?.recording);
+        let interviewers: BTreeSet<MemberId> =
+            recordings.filter(|it| it.route == AnswerRoute::Interview).map(|it| it.by).collect();
         let has_questions = |lane: &&LaneView| {
             // A respondent who was made an observer keeps the assignment, but can't answer.
-            let may_answer = !review.has_role(lane.member, &[Role::Observer]);
+            let may_answer = !review.has_role(lane.member, &[Role::Observer])
+                && !interviewers.contains(&lane.member);
             count_answers(&lane.counted) > 0
                 || lane.access == LaneAccess::Sealed
                 || may_answer && !review.questions_of(framework, lane.member).is_empty()

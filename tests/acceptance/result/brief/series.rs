@@ -34,10 +34,10 @@ fn a_decision_and_its_finding_stand_in_the_next_review() {
     ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
     decide(&ana, "T5", "3");
     ana.ok(&["finding", "edit", "1", "--state", "fixed"]);
-    assert_says(&report(&ana, &[]), &["Changed answers", ": 1 of 1\n- ✓ Backup and restore"]);
+    assert_says(&report(&ana, &[]), &["Changed answers", ", 1 of 1:** Backup and restore"]);
     assert_says(
         &export(&ana, "pptx", &[]),
-        &[": 1 of 1<", ">Fixed<", "Answers are self-reported."],
+        &[", 1 of 1<", ">Backup and restore<", "Answers are self-reported."],
     );
     repeat_review(&ana, "H3", &["Ben"]);
     decide(&ana, "T8", "1");
@@ -201,7 +201,7 @@ fn a_check_outranks_claims_and_decisions_and_the_report_says_what_was_examined()
             "1 is higher and 0 lower.",
             "Checked again: +0.1.",
             "Fixed since ",
-            "✓ Backup and restore: It took two hours.",
+            ":** Backup and restore: It took two hours",
         ],
     );
     assert_says(&ana.ok(&["check", "T5", "--clear"]), &["The restore failed."]);
@@ -289,14 +289,14 @@ fn subjects_that_fell_are_named_and_essentials_come_first() {
     let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
     repeat_review(&ana, "H2", &["Ben"]);
     ana.ok(&["answer", "T5", "2", "--for", "Ben"]);
-    assert_says(&report(&ana, &[]), &["**Worse:** Backup and restore\n"]);
-    for question in ["L1", "L2", "L3"] {
+    assert_says(&report(&ana, &[]), &["**Rated lower:** Backup and restore\n"]);
+    for question in ["L1", "L2", "L3", "L4"] {
         ana.ok(&["answer", question, "2", "--for", "Ben"]);
     }
-    assert_says(&report(&ana, &[]), &["**Worse:** Backup and restore; "]);
+    assert_says(&report(&ana, &[]), &["**Rated lower:** Backup and restore; "]);
     assert!(!report(&ana, &[]).contains("and 1 more"));
     ana.ok(&["answer", "S2", "2", "--for", "Ben"]);
-    assert_says(&report(&ana, &[]), &["**Worse:** ", "; and 1 more"]);
+    assert_says(&report(&ana, &[]), &["**Rated lower:** ", "; and 1 more"]);
 }
 
 #[test]
@@ -382,7 +382,7 @@ fn featured_and_published_figures_stand_beside_the_own_answers() {
     repeat_review(&ana, "H2", &["Ben"]);
     ana.ok(&["answer", "S10", "30", "--for", "Ben"]);
     let report = report(&ana, &[]).replace('\u{a0}', " ");
-    assert_says(&report, &["30 %, after 20 % in H1", "understaffed: 59 % (AlertMedia"]);
+    assert_says(&report, &["30 %, after 20 % in H1", "understaffed: 59 % · AlertMedia"]);
 }
 
 #[test]

@@ -118,3 +118,20 @@ fn a_person_alone_need_not_agree_with_herself_on_an_exclusion() {
     let german = ana.run(&["report", "-", "--language", "de"]);
     assert_has(&german.err, &["no texts in the chosen language"]);
 }
+
+#[test]
+fn the_reasons_of_the_statement_are_typed_without_agreements_and_last() {
+    let (_folder, ana) = start_review("iso-27001-2022");
+    answer_all(&ana, "iso-27001-2022", "me", 2);
+    let justify = |reason| ana.run(&["review", "edit", "--justification", reason]).code;
+    assert_eq!(
+        ["A.8.13=Our insurer asks.", "all=See the risk register.", "Cl.4.1=No."].map(justify),
+        [0, 0, 2]
+    );
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", "H2"]);
+    answer_all(&ana, "iso-27001-2022", "me", 2);
+    let report = ana.report();
+    assert_has(&report, &["**Review**: H2", "| Yes | Our insurer asks. |"]);
+    assert_eq!(report.matches("| See the risk register. |").count(), 92);
+}

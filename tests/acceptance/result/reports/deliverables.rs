@@ -346,12 +346,15 @@ fn the_report_states_its_basis_and_marks_split_ratings() {
 }
 
 #[test]
-fn beside_checked_subjects_a_strength_says_that_it_was_not_checked() {
+fn the_teams_answer_needs_no_apology_and_the_footnote_counts_the_checks() {
     let (_folder, ana) = crate::result::brief::review_with(&[("Paul", 3)]);
     ana.ok(&["answer", "M8", "5", "--for", "Paul"]);
-    assert_lacks(&ana.page(), &["*\n- ", "* Not checked."]);
+    assert_has(&ana.page(), &["Answers are self-reported."]);
     ana.ok(&["check", "L2", "2", "--tested", "No plan."]);
-    assert_has(ana.page().split("What works").nth(1).unwrap(), &["*\n", "* Not checked."]);
+    assert_has(
+        &ana.page(),
+        &["**What works:** Six-monthly programme review\n", "We checked one rating."],
+    );
 }
 
 #[test]
@@ -506,7 +509,6 @@ fn the_plan_has_one_order_everywhere() {
         ana.ok(&["action", "list"]),
         ana.plan_csv(),
         sections(&report, &["Roadmap"]),
-        ana.page(),
         export(&ana, "pptx", &[]),
         ana.record_json()["actions"].to_string(),
     ] {
@@ -563,9 +565,9 @@ fn each_part_of_a_finding_has_its_own_paragraph() {
     assert_has(
         &text,
         &[
-            "**Observation**: Five people gave five names.",
+            "**Observation**: Tested: Five people gave five names.",
             "**What was seen**: Tested by Ana on ",
-            "\n- **Consequence**: Decisions wait.\n- **Advice**: Name one.\n- **Action**: ",
+            "\n- **Consequence**: Decisions wait.\n- **Advice**: Name one.\n",
             "\n- **Management's response**: Agreed.",
         ],
     );
@@ -584,7 +586,7 @@ fn the_table_of_contents_in_word_links_to_every_section() {
     };
     assert_eq!(targets("w:anchor=\""), targets("w:name=\""));
     assert_eq!(targets("w:anchor=\"").len(), xml.matches("\"Heading1\"").count());
-    assert_has(xml, &["TOC \\o"]);
+    assert_eq!(xml.matches("PAGEREF _Toc").count(), targets("w:anchor=\"").len());
 }
 
 #[test]

@@ -111,6 +111,7 @@ fn guest_edit_texts(edit: &GuestEdit) -> Vec<String> {
         // Routes and addresses are for facilitators, and stay out of reports.
         GuestEdit::Remove { name: _, dimensions: _ }
         | GuestEdit::AssignByName { name: _, review: _, nodes: _ }
+        | GuestEdit::SetJobTitle { name: _, assessment: _, review: _, title: _ }
         | GuestEdit::SetRoute { review: _, route: _, guests: _ }
         | GuestEdit::Submit { guest: _, review: _ } => Vec::new(),
     }

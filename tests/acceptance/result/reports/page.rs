@@ -61,7 +61,7 @@ fn a_fixed_finding_is_named_without_its_complaint_and_a_correction_says_so() {
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["finding", "edit", "1", "--state", "fixed"]);
     for text in [ana.page(), export(&ana, "pptx", &[])] {
-        assert_has(&text, &["Fixed since ", ": 1 of ", "Corrected on "]);
+        assert_has(&text, &["Fixed since ", ", 1 of ", "Corrected on "]);
         assert_lacks(&text, &["The gate is open"]);
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use muster_base::ids::ActionId;
-use muster_core::{result::page::SUMMARY_ROOM, text::i18n::Locale};
+use muster_core::text::i18n::Locale;
 use muster_model::{
     content::{
         action::{ActionAssignee, ActionEntry},
@@ -15,7 +15,8 @@ use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo};
 use muster_scoring::answer::judgement::{JudgementKey, JudgementValue};
 
 use super::{
-    FOUNDER, SampleReview, Setting, answer, archive_files, full_review, level, make_report, node_id,
+    FOUNDER, SECOND, SampleReview, Setting, answer, archive_files, full_review, level, make_report,
+    node_id,
 };
 
 /// Returns the files of a presentation about the sample.
@@ -69,7 +70,7 @@ fn every_relationship_of_a_presentation_leads_to_a_part_with_a_content_type() {
 fn answer_staffing(sample: &mut SampleReview, option: &str) {
     let questions = ["staffing.roles", "staffing.capacity", "staffing.skills"];
     let answers = questions.map(|it| (node_id(it), Some(answer(level(option), "")))).into();
-    sample.edit(FOUNDER, Edit::Answer { review: sample.review, answers });
+    sample.edit(SECOND, Edit::Answer { review: sample.review, answers });
 }
 
 #[test]
@@ -102,7 +103,7 @@ fn a_text_that_is_too_long_for_a_slide_is_complete_in_its_notes() {
     });
     sample.edit(FOUNDER, Edit::Plan { assessment, entries: entries.collect() });
     let files = presentation(&mut sample, &ReportOptions::default());
-    let (slide, notes) = slide_with(&files, "Replace a lamp");
+    let (slide, notes) = slide_with(&files, "Plan and cost");
     assert!(slide.contains('…') && !slide.contains("the end"), "{slide}");
     assert!(notes.contains(&owner), "{notes}");
 }
@@ -111,7 +112,6 @@ fn a_text_that_is_too_long_for_a_slide_is_complete_in_its_notes() {
 fn a_summary_that_fits_the_page_is_complete_on_its_slide() {
     let text = ["Nobody checked whether the backups can be restored soon."; 5].join(" ")
         + " Replacement equipment remains unavailable.";
-    assert!(SUMMARY_ROOM.holds(&text));
     let mut sample = SampleReview::new(Secrecy::Open);
     let assessment = sample.snapshot(FOUNDER).reviews[&sample.review].assessment;
     let value = Some(JudgementValue::Summary { text: text.clone(), about: String::new() });
@@ -122,9 +122,9 @@ fn a_summary_that_fits_the_page_is_complete_on_its_slide() {
 }
 
 #[test]
-fn an_action_is_shortened_only_to_leave_room_for_its_owner() {
+fn a_full_plan_continues_on_another_slide() {
     let title = format!("Replace a lamp{}", " and another".repeat(12));
-    for (count, is_whole) in [(4, true), (6, false)] {
+    for (count, slides) in [(4, 1), (6, 2)] {
         let mut sample = SampleReview::new(Secrecy::Open);
         let assessment = sample.snapshot(FOUNDER).reviews[&sample.review].assessment;
         let entries = (10..10 + count).flat_map(|id| {
@@ -134,9 +134,11 @@ fn an_action_is_shortened_only_to_leave_room_for_its_owner() {
         });
         sample.edit(FOUNDER, Edit::Plan { assessment, entries: entries.collect() });
         let files = presentation(&mut sample, &ReportOptions::default());
-        let (slide, notes) = slide_with(&files, "Plan and cost");
-        assert_eq!(slide.contains(&format!(">{title}<")), is_whole, "{slide}");
-        assert!(slide.contains("Lamp keepers") && notes.contains(&title), "{slide}");
+        let plan: Vec<&str> =
+            files.values().map(String::as_str).filter(|it| it.contains("Plan and cost")).collect();
+        let counts = [format!(">{title}<"), ">Lamp keepers<".to_owned()]
+            .map(|it| plan.concat().matches(&it).count());
+        assert_eq!((plan.len(), counts), (slides, [usize::from(count); 2]));
     }
 }
 

@@ -98,7 +98,8 @@ pub(super) async fn run(
     } else {
         None
     };
-    let guests = AddGuests { people, shares, routes, replaces: None };
+    let titles = listed.into_iter().map(|it| it.title).collect();
+    let guests = AddGuests { people, titles, shares, routes, replaces: None };
     if args.dry_run {
         return print_rows(&session.context()?, &guests, out);
     }

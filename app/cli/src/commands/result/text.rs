@@ -1,11 +1,11 @@
-//! A result as text: one screen of 80 × 30 characters, and the explanation behind it.
+//! A result as text: the rows of the board summary, and the explanation behind it.
 
 use muster_core::{
     brief::{Brief, Figure, Statement, Step, TierRules, holds_label, to_lines},
     charts::scores::ScoreChartRow,
     collect::late,
     result::{
-        page::{BoardSummary, OpenItem},
+        page::{BoardSummary, PageParagraph},
         remarks, sign_off,
     },
     text::{
@@ -20,21 +20,17 @@ use unicode_width::UnicodeWidthStr as _;
 
 use super::{Output, QuestionOutput};
 use crate::{
-    output::{COLUMNS, CliOutput, cut_to_width, failure::Failure, wrap},
+    output::{COLUMNS, CliOutput, cut_to_width, failure::Failure, wrap, wrap_after},
     session::ReviewContext,
 };
 
-/// Lines for dimensions and findings together.
-const LIST_LINES: usize = 17;
-/// Lines that each of them has at least.
-const MIN_DIMENSIONS: usize = 6;
-const MIN_FINDINGS: usize = 4;
+/// Maximum number of lines for the dimensions.
+const DIMENSION_LINES: usize = 8;
 const BAR: u8 = 20;
 /// Maximum number of next steps in the explanation.
 const MAX_STEPS: usize = 10;
 
-/// Prints tier, score, dimensions, open findings and fingerprint. Only irregularities make it
-/// longer than a screen.
+/// Prints tier, score, dimensions, changes, open findings and fingerprint.
 pub(super) fn print_screen(
     context: &ReviewContext,
     view: &Output<'_>,
@@ -67,20 +63,16 @@ pub(super) fn print_screen(
     out.lines(note.lines())?;
     let rows: Vec<_> = page.scores.chart().rows.iter().map(dimension_row).collect();
     out.line("")?;
-    let gaps = page.revisions().into_iter().map(|it| it.join(" ")).chain([page.gaps.describe()]);
-    let gaps = gaps.map(|it| wrap(&it)).collect::<Vec<_>>().join("\n");
-    let grounds = wrap(&page.grounds);
-    let decision = match page.decision.as_str() {
-        "" => String::new(),
-        text => wrap(&format!("{}: {text}", tr!("brief-request"))),
+    print_some(&rows, DIMENSION_LINES, out)?;
+    let print = |all: Vec<PageParagraph>, out: &mut CliOutput| {
+        all.iter().try_for_each(|it| out.lines(wrap(&it.to_line()).lines()))
     };
-    let used: usize = [&note, &gaps, &decision, &grounds].map(|it| it.lines().count()).iter().sum();
-    let lines = LIST_LINES.saturating_sub(used);
-    let dimensions = lines.saturating_sub(MIN_FINDINGS).max(MIN_DIMENSIONS);
-    print_some(&rows, dimensions, out)?;
-    print_findings(page, lines.saturating_sub(rows.len().min(dimensions)).max(MIN_FINDINGS), out)?;
-    out.lines(gaps.lines())?;
-    out.lines(decision.lines())?;
+    print(page.changes(), out)?;
+    print_findings(page, out)?;
+    print([page.rest(), page.revisions()].concat(), out)?;
+    if !page.decision.is_empty() {
+        out.lines(wrap(&format!("{}: {}", tr!("brief-request"), page.decision)).lines())?;
+    }
     out.line("")?;
     // The grounds count the judgements.
     if let Some(extent) =
@@ -88,7 +80,7 @@ pub(super) fn print_screen(
     {
         out.line(shorten(&extent.to_string(), COLUMNS))?;
     }
-    out.lines(grounds.lines())?;
+    out.lines(wrap(&page.grounds).lines())?;
     view.remarks.iter().try_for_each(|it| out.line(it))?;
     if view.sealed { Ok(()) } else { out.line(format!("Fingerprint: {}", view.fingerprint)) }
 }
@@ -115,22 +107,20 @@ fn dimension_row(row: &ScoreChartRow) -> Vec<String> {
     vec![format!("  {}", shorten(&row.title, 36)), bar.collect(), shorten(&row.value_label, 18)]
 }
 
-fn print_findings(page: &BoardSummary, lines: usize, out: &mut CliOutput) -> Result<(), Failure> {
-    if page.status.is_empty() {
-        return Ok(());
+fn print_findings(page: &BoardSummary, out: &mut CliOutput) -> Result<(), Failure> {
+    if !page.status.is_empty() {
+        let status = join_filled(&[&page.status, &page.fixed.heading], " · ");
+        out.line(format!("\n{}", wrap(&status)))?;
     }
-    let dates = |it: &OpenItem| shorten(&join_filled(&[&it.due, it.warning()], ", "), 40);
-    // The titles give way, so that a delay is never cut off.
-    let dates_width = page.open_findings().map(|it| dates(it).chars().count()).max().unwrap_or(0);
-    let row = |it: &OpenItem| {
-        vec![
-            format!("  {}", it.severity.map_or_default(labels::severity)),
-            shorten(&it.title, 66 - dates_width),
-            dates(it),
-        ]
-    };
-    out.line(format!("\n{}", wrap(&join_filled(&[&page.status, &page.fixed.heading], " · "))))?;
-    print_some(&page.open_findings().map(row).collect::<Vec<_>>(), lines, out)
+    for it in page.rows() {
+        let severity = it.severity.map_or_default(labels::severity);
+        let dates = join_filled(&[&it.due, it.warning()], ", ");
+        out.line(wrap_after(
+            &format!("  {severity:<8}  "),
+            &join_filled(&[&it.title, &dates], " · "),
+        ))?;
+    }
+    Ok(())
 }
 
 /// Prints a table of at most that many `lines`. The last one counts the rows that don't fit.
@@ -183,10 +173,7 @@ pub(super) fn print_explanation(
     brief: &Brief,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let moved = brief
-        .moved
-        .iter()
-        .map(|it| format!("{}: {} → {} ({})", it.subject, it.before, it.after, it.causes));
+    let moved = brief.moved.iter().map(|it| format!("{}: {}", it.subject, it.describe_levels()));
     let doubts = to_lines([&brief.basis].into_iter().chain(&brief.coverage).chain(&brief.firmness));
     let later_targets = labels::later_targets(&context.framework, &context.review);
     let explanation = &brief.explanation;

@@ -1,10 +1,15 @@
 //! `muster review edit`.
 
-use std::collections::BTreeSet;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::PathBuf,
+};
 
-use muster_core::{collect::status::ReviewSummary, text::labels};
+use muster_core::{collect::status::ReviewSummary, result::justifications, text::labels};
 use muster_model::{
+    content::action::sections_place,
     control::op::RenameTarget,
+    findings::WriteJudgement,
     intent::Intent,
     plan::{RequestDecision, WriteParagraph, WriteSummary},
     review::{Rename, SetDue},
@@ -14,7 +19,7 @@ use muster_scoring::{answer::setting::Setting, framework::Framework};
 use muster_system::local_time;
 
 use crate::{
-    arguments::{self, find},
+    arguments::{self, files, find},
     output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext},
 };
@@ -46,6 +51,14 @@ pub(crate) struct Args {
     /// The report's paragraph on a dimension; can be repeated. An empty text removes it
     #[arg(long, value_name = "DIMENSION=TEXT", group = "change")]
     paragraph: Vec<String>,
+    /// The reason for a control in the Statement of Applicability; can be repeated. For a theme or
+    /// `all`, it goes to the controls that have none
+    #[arg(long, value_name = "CONTROL=TEXT", group = "change")]
+    justification: Vec<String>,
+    /// Text file with your own sections of the report; each heading begins with #. Later reviews
+    /// keep them, and an empty file removes them
+    #[arg(long, value_name = "FILE", group = "change")]
+    sections: Option<PathBuf>,
     /// The decision that you ask the board for. An empty text removes it
     #[arg(long, value_name = "TEXT", group = "change")]
     decision: Option<String>,
@@ -107,6 +120,13 @@ fn to_intents(
     for paragraph in &args.paragraph {
         intents.push(Box::new(parse_paragraph(paragraph, context)?));
     }
+    if !args.justification.is_empty() {
+        intents.push(Box::new(parse_justifications(&args.justification, context)?));
+    }
+    if let Some(path) = args.sections {
+        let text = files::to_text(&files::read_file(&path, 1 << 20)?, &path.display().to_string())?;
+        intents.push(Box::new(WriteParagraph { review, dimension: sections_place(), text }));
+    }
     intents.push(Box::new(args.decision.map(|text| RequestDecision { review, text })));
     Ok(intents)
 }
@@ -122,6 +142,38 @@ fn parse_paragraph(argument: &str, context: &ReviewContext) -> Result<WriteParag
         return Err(Failure::usage(format!("“{place}” is not a dimension"), example));
     }
     Ok(WriteParagraph { review: context.review.id, dimension, text: text.to_owned() })
+}
+
+fn parse_justifications(
+    arguments: &[String],
+    context: &ReviewContext,
+) -> Result<WriteJudgement, Failure> {
+    let ReviewContext { framework, review, .. } = context;
+    let example = "Write it like --justification \"A.8.13=Our insurer requires backups.\"";
+    let mut reasons = BTreeMap::new();
+    for argument in arguments {
+        let Some((place, text)) = argument.split_once('=') else {
+            return Err(Failure::usage(format!("“{argument}” names no control"), example));
+        };
+        let place = place.trim();
+        let node = (!find::is_all(place)).then(|| find::node(framework, place)).transpose()?;
+        let mut controls = justifications::controls(framework);
+        controls.retain(|control| node.is_none_or(|it| it.contains(&control.id)));
+        if controls.is_empty() {
+            let headline = format!("“{place}” has no control in a Statement of Applicability");
+            return Err(Failure::usage(headline, example));
+        }
+        for control in controls {
+            if node.is_some_and(|it| it.id == control.id) {
+                reasons.insert(control.id.clone(), text.to_owned());
+            } else if justifications::justification(context.workspace(), review, &control.id)
+                .is_empty()
+            {
+                reasons.entry(control.id.clone()).or_insert_with(|| text.to_owned());
+            }
+        }
+    }
+    Ok(justifications::justify(review, reasons))
 }
 
 fn parse_settings(args: &Args, framework: &Framework) -> Result<Vec<Setting>, Failure> {

@@ -108,9 +108,7 @@ impl Words<'_> {
                 .map_or_default(|it| self.name_check(&it.question)),
             FollowUpKey::Update(..) => tr!("report-update").to_owned(),
             FollowUpKey::Summary(_) => tr!("report-section-summary").to_owned(),
-            FollowUpKey::Paragraph(_, dimension) => {
-                tr!("why-paragraph-on", title = labels::node_title(self.framework, dimension))
-            }
+            FollowUpKey::Paragraph(_, place) => labels::name_paragraph(self.framework, place),
             FollowUpKey::Request(_) => tr!("brief-request").to_owned(),
             FollowUpKey::Completion(id, _) | FollowUpKey::Estimate(id) => {
                 self.workspace.action(self.assessment.id, *id).map_or_default(|it| it.title.clone())

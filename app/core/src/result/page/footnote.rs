@@ -53,8 +53,9 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
     let reservation =
         source.framework.and_then(|it| Some(it.localized(&it.pack().headline.as_ref()?.note)));
     let withdrawn = remarks::describe_withdrawn_comparison(source.workspace, source.review);
-    let sentences: [&str; 7] = [
+    let sentences: [&str; 8] = [
         &extent,
+        &describe_reach(source, asked).unwrap_or_default(),
         &checked,
         &brief.count_judgements(),
         &name_uncompared(source),
@@ -63,6 +64,15 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
         &withdrawn.as_deref().map_or_default(with_full_stop),
     ];
     join_filled(&sentences, " ")
+}
+
+/// Says how far the answers of the lead's colleagues reach; `None` unless she has answered some of
+/// the rated questions alone, in a team of `asked` people.
+fn describe_reach(source: &PageSource<'_>, asked: usize) -> Option<String> {
+    let review = source.review;
+    let rated = review.result.as_ref()?.questions.iter().filter(|(_, it)| it.option.is_some());
+    let n = rated.filter(|(id, _)| review.is_answered_by_lead_alone(id)).count();
+    (asked > 1 && n > 0).then(|| tr!("board-lead-alone", n = n))
 }
 
 /// Names the dimensions whose earlier scores the chart leaves out; empty if there are none.

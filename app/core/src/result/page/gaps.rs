@@ -60,10 +60,9 @@ impl FurtherGaps {
         Self { all: gaps.into_iter().cloned().collect(), count: n, counted, worst }
     }
 
-    /// Returns the count, and the rest of its line with up to `most` names; `None` if there are no
-    /// gaps.
-    pub fn to_line(&self, most: usize) -> Option<[String; 2]> {
-        let shown = self.worst.get(..most.min(self.worst.len())).filter(|_| self.count > 0)?;
+    /// Returns the count, and the rest of its line; `None` if there are no gaps.
+    pub(super) fn to_line(&self) -> Option<[String; 2]> {
+        let shown = (self.count > 0).then_some(&self.worst)?;
         let count = labels::capitalize(&self.counted);
         let names = name_some(shown);
         Some(if shown.len() < self.count {
@@ -75,7 +74,7 @@ impl FurtherGaps {
 
     /// Returns the whole line; empty if there are no gaps.
     pub fn describe(&self) -> String {
-        self.to_line(MAX_NAMED).map_or_default(|it| it.join(" "))
+        self.to_line().map_or_default(|it| it.join(" "))
     }
 }
 

@@ -44,12 +44,10 @@ pub struct OpenItem {
     /// The finding's action that is most delayed, or else due last. For an accepted risk, the day
     /// and the reason.
     pub action: String,
-    /// Whether `detail` is in the framework's words.
+    /// The text below its title: what is wrong, unless a person's title says so, and the
+    /// consequence.
     #[serde(skip)]
-    pub has_stock_detail: bool,
-    /// Whether `action` is in the framework's words.
-    #[serde(skip)]
-    pub has_stock_action: bool,
+    pub text: String,
     /// Whether it is a finding that no person has worked on.
     #[serde(skip)]
     pub is_untouched: bool,
@@ -94,13 +92,19 @@ impl OpenItem {
         if self.delay.is_empty() { &self.age } else { &self.delay }
     }
 
-    /// Returns the action with the number of the other open ones, for a place that has room for
-    /// only one.
-    pub fn action_with_count(&self) -> String {
-        match self.other_actions.len() {
-            0 => self.action.clone(),
-            n => format!("{} (+{n})", self.action),
-        }
+    /// Returns a line for each open action with its owner. The first one has the row's date, and
+    /// the others their own.
+    pub fn describe_work(&self) -> Vec<String> {
+        let first = join_filled(&[&self.action, &self.owner, &self.finished], " · ");
+        let others = self.other_actions.iter().map(|it| {
+            join_filled(&[&it.title, &it.owner, &join_filled(&[&it.due, &it.delay], ", ")], " · ")
+        });
+        [first].into_iter().chain(others).filter(|it| !it.is_empty()).collect()
+    }
+
+    /// Returns the remark on its cost: the first figure, or the work that was shelved.
+    pub fn cost_warning(&self) -> String {
+        join_filled(&[&self.overrun, &self.shelved], ", ")
     }
 
     fn of_actions(actions: &[&PlanAction], today: Date) -> Self {
@@ -137,16 +141,7 @@ impl OpenItem {
         let finding = &row.finding;
         let today = source.plan.day;
         let is_stock = finding.observed_by == ObservationSource::Framework;
-        let mut fault = with_full_stop(&finding.observation);
-        if row.is_reported_done() && !fault.is_empty() {
-            // Beside “Reported done”, it would read as a failed retest.
-            fault = tr!("brief-observed-earlier", text = &finding.observation);
-        } else if let Some(check) = &finding.check
-            && check.seen == finding.observation
-            && check.date > local_time::judged_on(source.review)
-        {
-            fault = tr!("board-checked-on", day = format_near_day(check.date, today), text = fault);
-        }
+        let [fault, sentence] = describe_fault(source, row);
         let mut item = Self {
             finding: Some(finding.id.clone()),
             state: Some(finding.state),
@@ -155,11 +150,10 @@ impl OpenItem {
             is_unchecked: source.has_checks
                 && finding.check.is_none()
                 && !finding.questions.is_empty(),
-            has_stock_detail: is_stock && row.listed.is_unworded(),
-            has_stock_action: row.suggestion.is_some() && row.listed.advice.is_empty(),
             is_untouched: row.is_untouched(),
             has_failed_check: row.listed.has_failed_check,
             detail: finding.consequence.clone(),
+            text: join_filled(&[&sentence, &finding.consequence], " "),
             ..Self::of_actions(&row.work().collect::<Vec<_>>(), today)
         };
         if item.detail.is_empty() {
@@ -181,7 +175,7 @@ impl OpenItem {
             && !row.is_reported_done()
         {
             item.detail = join_filled(&[&recovery, &item.detail], " ");
-            item.has_stock_detail = false;
+            item.text = join_filled(&[&recovery, &item.text], " ");
         }
         if finding.state == FindingState::Accepted {
             item.action = finding.describe_acceptance(today);
@@ -227,6 +221,30 @@ impl OpenItem {
     }
 }
 
+/// Returns the observation of a finding, and the sentence that stands below its title.
+fn describe_fault(source: &PageSource<'_>, row: &PlanFinding) -> [String; 2] {
+    let (finding, today) = (&row.finding, source.plan.day);
+    let later = finding.check.as_ref().filter(|it| it.date > local_time::judged_on(source.review));
+    let is_news = finding.check.as_ref().is_some_and(|it| !it.retests.is_empty())
+        && finding.checks.len() > 1
+        && row.listed.has_failed_check;
+    let mut fault = with_full_stop(&finding.observation);
+    let mut sentence = finding.sentence.clone();
+    if row.is_reported_done() && !fault.is_empty() {
+        // Beside “Reported done”, it would read as a failed retest.
+        fault = tr!("brief-observed-earlier", text = &finding.observation);
+        sentence.clone_from(&fault);
+    } else if let Some(check) = later.filter(|it| it.seen == finding.observation) {
+        fault = tr!("board-checked-on", day = format_near_day(check.date, today), text = fault);
+        sentence.clone_from(&fault);
+    }
+    // A title that a person wrote says what is wrong.
+    if !row.listed.title.is_empty() && later.is_none() && !is_news {
+        sentence.clear();
+    }
+    [fault, sentence]
+}
+
 /// Returns whether `finding` only names a gap that the previous review had at the same level. It
 /// has moved up among the worst, and “new” would say that something went wrong since.
 fn is_known_gap(source: &PageSource<'_>, finding: &ListedFinding) -> bool {
@@ -245,14 +263,14 @@ fn is_known_gap(source: &PageSource<'_>, finding: &ListedFinding) -> bool {
         && previous.shortfalls(framework).iter().any(is_same)
 }
 
-/// Returns the open and accepted findings by severity, then the other open actions with the delayed
-/// and the costliest first.
+/// Returns the open and accepted findings by severity. Among equals, failed checks come first, and
+/// then those that a person has worked on. The other open actions follow, the delayed and the
+/// costliest first.
 pub(super) fn list_open(source: &PageSource<'_>) -> Vec<OpenItem> {
     let plan = source.plan;
     let findings = plan.findings.iter().filter(|it| it.finding.state != FindingState::Fixed);
     let mut items: Vec<_> = findings.map(|it| OpenItem::of_finding(source, it)).collect();
-    // The plan has the same order, but lists accepted risks apart.
-    items.sort_by_key(|it| Reverse(it.severity));
+    items.sort_by_key(|it| (Reverse(it.severity), !it.has_failed_check, it.is_untouched));
     let mut others: Vec<_> = plan.other_actions.iter().filter(|it| it.is_open()).collect();
     others.sort_by_key(|it| {
         (it.describe_delay(plan.day).is_empty(), Reverse(it.cost.as_ref().map(|cost| cost.cents)))

@@ -1,16 +1,17 @@
-//! The line below the headline: what the tier means, and how far the next one is.
+//! The line below the headline: how far the plan goes towards the next tier.
 
 use std::cmp::Reverse;
 
+use muster_model::content::finding::FindingState;
 use muster_scoring::{
     advice::find_standing,
     answer::judgement::Severity,
-    framework::{Framework, Node, Priority, RulePlace},
+    framework::{Framework, Node, Priority},
 };
 
 use super::PageSource;
 use crate::{
-    brief::{Statement, Step, first_sentence, lacks_rating, name_some},
+    brief::{Statement, Step, lacks_rating, name_some},
     text::{
         i18n::tr,
         labels::{self, join_filled, with_full_stop},
@@ -29,12 +30,7 @@ pub(super) fn write_outlook(source: &PageSource<'_>) -> String {
     if !brief.summary.is_empty() {
         return join_filled(&[&describe_needed_score(source).unwrap_or_default(), &remarks], " ");
     }
-    // The description of the tier would be untrue of an organisation that scores higher, or that
-    // has it by the lead's word or by silence.
-    let is_typical = brief.missed_tier.is_none() && brief.reliance.is_none() && doubt.is_empty();
-    let meaning = describe_tier(source, framework).filter(|_| is_typical);
-    let distance = describe_distance(source, framework).filter(|_| are_steps_current(source));
-    join_filled(&[&meaning.unwrap_or_default(), &distance.unwrap_or_default(), &remarks], " ")
+    join_filled(&[&describe_distance(source, framework).unwrap_or_default(), &remarks], " ")
 }
 
 /// Returns the remark on missing answers, if the tier is higher than last time and they could take
@@ -106,12 +102,6 @@ fn describe_needed_score(source: &PageSource<'_>) -> Option<String> {
     Some(tr!("board-score-needed", tier = tier, score = score, low = low, high = high))
 }
 
-fn describe_tier(source: &PageSource<'_>, framework: &Framework) -> Option<String> {
-    let ladder = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root)?;
-    let rung = ladder.rungs.get(source.brief.overall.rank?)?;
-    Some(with_full_stop(first_sentence(framework.localized(&rung.text))))
-}
-
 fn describe_distance(source: &PageSource<'_>, framework: &Framework) -> Option<String> {
     let explanation = &source.brief.explanation;
     let next = explanation.next_tier.as_ref()?;
@@ -120,7 +110,32 @@ fn describe_distance(source: &PageSource<'_>, framework: &Framework) -> Option<S
     } else {
         tr!("board-tier-everywhere", tier = next)
     };
-    let first = framework.node(&explanation.steps.first()?.question)?;
+    let steps = &explanation.steps;
+    // A check that has failed since may add steps that only the next review can count.
+    if steps.iter().any(|it| source.gap_found_since(&it.question).is_some()) {
+        return None;
+    }
+    let done = steps.iter().filter(|it| source.is_fixed_since(&it.question)).count();
+    let n = steps
+        .iter()
+        .filter(|it| source.is_fixed_since(&it.question) || is_planned(source, it))
+        .count();
+    if n > 0 {
+        let covered =
+            tr!("board-plan-covers", n = n, of = steps.len(), rest = steps.len() - n, tier = tier);
+        let done = (done > 0).then(|| tr!("board-plan-covers-done", n = done));
+        return Some(join_filled(&[&covered, &done.unwrap_or_default()], " "));
+    }
+    let first = framework.node(&steps.first()?.question)?;
     let first = labels::subject_in_sentence(framework, first);
-    Some(tr!("board-steps-reach", n = explanation.steps.len(), tier = tier, first = first))
+    Some(tr!("board-steps-reach", n = steps.len(), tier = tier, first = first))
+}
+
+/// Returns whether a person has planned work on the subject of `step`.
+fn is_planned(source: &PageSource<'_>, step: &Step) -> bool {
+    let plan = source.plan;
+    let mut open = plan.findings_in(FindingState::Open);
+    let mut others = plan.other_actions.iter().filter(|it| it.is_open());
+    open.any(|it| it.has_plan() && it.finding.questions.contains(&step.question))
+        || others.any(|it| it.node.as_ref() == Some(&step.question))
 }

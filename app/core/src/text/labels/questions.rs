@@ -6,7 +6,7 @@ use muster_base::{
     exact::Exact,
     ids::{NodeId, OptionId},
 };
-use muster_model::snapshot::Review;
+use muster_model::{content::action::sections_place, snapshot::Review};
 use muster_scoring::{
     answer::setting::{TargetLevel, supported::AvailableTarget},
     framework::{Framework, Node, Scale},
@@ -205,6 +205,15 @@ pub(crate) fn short_node_title(framework: &Framework, id: &NodeId) -> String {
     let Some(node) = framework.node(id) else { return id.to_string() };
     let title = framework.localized(&node.text);
     if !node.is_question() && !title.is_empty() { title.to_owned() } else { short_name(node) }
+}
+
+/// Names the facilitator's text at `place`: her paragraph on a dimension, or her own sections.
+pub fn name_paragraph(framework: &Framework, place: &NodeId) -> String {
+    if *place == sections_place() {
+        tr!("why-sections").to_owned()
+    } else {
+        tr!("why-paragraph-on", title = node_title(framework, place))
+    }
 }
 
 #[cfg(test)]

@@ -17,7 +17,7 @@ use muster_model::{
 };
 use muster_scoring::answer::judgement::Severity;
 
-use super::{cite_figure, describe_level, is_part_of};
+use super::{describe_level, is_part_of};
 use crate::{
     compose::{columns, compact_table, work::name_finding},
     document::{Block, CellAlign, DocumentCell, LineStyle},
@@ -85,13 +85,9 @@ pub(super) fn compose_subjects(
         let is_unrated = subject.value.state != ValueState::Value;
         (Reverse(subject.severity()), place.unwrap_or(usize::MAX), is_unrated)
     });
-    let has_sentences =
-        subjects.iter().any(|subject| subject.rating.is_some_and(|it| !it.sentence.is_empty()));
-    // Without sentences, the subject is the longer text.
-    let [subject, reasons] = if has_sentences { [30, 60] } else { [42, 48] };
     let header = columns(&[
-        (tr!("reports-subject"), subject, CellAlign::Start),
-        (tr!("reports-assessment"), reasons, CellAlign::Start),
+        (tr!("reports-subject"), 33, CellAlign::Start),
+        (tr!("reports-assessment"), 57, CellAlign::Start),
         (tr!("reports-severity"), 11, CellAlign::End),
     ]);
     Vec::from_iter(compact_table(header, subjects.iter().map(Subject::cells).collect()))
@@ -151,9 +147,8 @@ impl Subject<'_> {
             .with(level, self.name_level())
             .with(LineStyle::Muted, self.describe_change().unwrap_or_default())
             .with(LineStyle::Muted, value.remark);
-        let mut reasons = DocumentCell::new(self.rating.map_or("", |it| &it.sentence))
-            .with(LineStyle::Plain, labels::with_full_stop(&value.reason));
         let checks = self.checks();
+        let mut reasons = DocumentCell::new(self.choose_sentence());
         for check in &checks {
             let mut text = labels::with_full_stop(&check.describe());
             if check.state == CheckState::Withdrawn {
@@ -167,13 +162,22 @@ impl Subject<'_> {
                 .with(LineStyle::Plain, text)
                 .with(LineStyle::Muted, check.evidence.join("; "));
         }
-        // Without a rating, a published figure would pass for the assessment.
-        let rated = self.rating.filter(|_| value.position.is_some());
-        let figure = rated.map(|it| cite_figure(&it.figures));
-        let reasons = reasons
-            .with(LineStyle::Advice, self.describe_next_step().unwrap_or_default())
-            .with(LineStyle::Muted, figure.unwrap_or_default());
+        let reasons =
+            reasons.with(LineStyle::Advice, self.describe_next_step().unwrap_or_default());
         vec![subject, reasons, DocumentCell::of_severity(self.severity())]
+    }
+
+    /// Returns the one sentence on its rating: what a person wrote in its finding, or else what was
+    /// agreed or reported. A check has its own words.
+    fn choose_sentence(&self) -> String {
+        let row = self.finding().filter(|it| it.finding.questions.first() == Some(&self.value.id));
+        let written = row.map(|it| [&it.listed.observation, &it.listed.title]);
+        match written.into_iter().flatten().find(|it| !it.is_empty()) {
+            Some(text) if self.checks().is_empty() => labels::with_full_stop(text),
+            Some(_) => String::new(),
+            None if self.checks().iter().any(|it| it.is_later) => String::new(),
+            None => self.rating.map_or_default(|it| it.sentence.clone()),
+        }
     }
 
     /// Names the level, with its number if the score is made of such numbers. That may lie between
@@ -204,6 +208,10 @@ impl Subject<'_> {
             let state = match row.work().find(|it| it.is_open()) {
                 _ if row.finding.state == FindingState::Accepted => {
                     tr!("reports-risk-accepted").to_owned()
+                }
+                // Without advice, a suggestion only repeats the finding.
+                Some(_) if row.suggestion.is_some() && row.finding.next_step.is_empty() => {
+                    tr!("board-no-plan").to_owned()
                 }
                 Some(action) => tr!("reports-next", step = &action.title),
                 None => tr!("plan-reported-done").to_owned(),

@@ -1,4 +1,4 @@
-//! The slide with the open actions on a time axis, and their cost.
+//! The slides with the open actions on a time axis, and their cost.
 
 use muster_base::{money::CostTotal, time::Date};
 use muster_core::{
@@ -10,19 +10,22 @@ use muster_core::{
 use crate::{
     compose::join_filled,
     document::to_float,
-    slides::deck::{PlanSlide, Slide, SlideContent, TimelineRow},
+    slides::{
+        charts::count_plan_rows,
+        deck::{PlanSlide, Slide, SlideContent, TimelineRow},
+    },
 };
 
-/// Maximum number of rows, including the one that counts further actions.
-const MAX_ROWS: usize = 6;
+/// Maximum number of rows on all slides, including the one that counts further actions.
+const MAX_ROWS: usize = 12;
 /// Maximum number of months on the axis, and of longer periods, whose labels need more room.
 const MAX_MONTHS: usize = 9;
 const MAX_PERIODS: usize = 6;
 
-/// Composes the slide; `None` if no action is open.
-pub(super) fn plan_slide(plan: &PlanView) -> Option<Slide> {
+/// Composes the slides; none if no action is open.
+pub(super) fn plan_slides(plan: &PlanView) -> Vec<Slide> {
     let open: Vec<&PlanAction> = plan.actions().filter(|it| it.is_open()).collect();
-    let title = describe_outlook(&open, plan.day)?;
+    let Some(title) = describe_outlook(&open, plan.day) else { return Vec::new() };
     let (listed, rest) =
         open.split_at(if open.len() > MAX_ROWS { MAX_ROWS - 1 } else { open.len() });
     let last = listed.iter().filter_map(|it| it.due).max();
@@ -51,19 +54,28 @@ pub(super) fn plan_slide(plan: &PlanView) -> Option<Slide> {
         join_filled(&[&action.title, &it.owner, &it.due, &it.cost], " · ")
     };
     let done = PlanTotal::new(plan.actions().filter(|it| !it.is_open())).describe_now();
-    let remark = (!done.is_empty()).then(|| tr!("slides-cost-done", sum = done));
-    Some(Slide {
-        topic: tr!("slides-plan"),
-        title,
-        content: SlideContent::Plan(PlanSlide {
+    let room = count_plan_rows(rows.iter().map(|it| it.title.as_str()));
+    let count = rows.len().div_ceil(room);
+    let compose = |(nth, rows): (usize, &[TimelineRow])| {
+        let mut content = PlanSlide {
             periods: last.map_or_default(|_| axis.labels()),
-            rows,
-            total: plan.total().describe_now(),
-            remark: remark.unwrap_or_default(),
-        }),
-        footnote: plan.counts().describe(),
-        notes: open.iter().map(note).collect(),
-    })
+            rows: rows.to_vec(),
+            ..PlanSlide::default()
+        };
+        if nth == count {
+            content.total = plan.total().describe_now();
+            content.remark =
+                if done.is_empty() { String::new() } else { tr!("slides-cost-done", sum = &done) };
+        }
+        Slide {
+            topic: tr!("slides-plan"),
+            title: if nth == 1 { title.clone() } else { tr!("slides-continued", title = &title) },
+            content: SlideContent::Plan(content),
+            footnote: plan.counts().describe(),
+            notes: open.iter().filter(|_| nth == 1).map(note).collect(),
+        }
+    };
+    (1..).zip(rows.chunks(rows.len().div_ceil(count))).map(compose).collect()
 }
 
 /// Counts the `open`  actions. It names the last date if all have one and none is overdue.

@@ -14,6 +14,7 @@ use muster_model::snapshot::{Review, Workspace, reports::ReportVersion};
 use muster_report::{
     ReportFormat, ReportKind, ReportOptions,
     package::{self, EntryKey},
+    photos::Photos,
     share::ShareReport,
 };
 use muster_scoring::framework::Framework;
@@ -76,6 +77,7 @@ impl ReportForm {
     pub fn to_report_options(&self, today: Date) -> ReportOptions {
         let has_sites = self.kind == ReportKind::Report && self.compares_sites;
         ReportOptions {
+            photos: Photos::new(),
             kind: if has_sites { ReportKind::ReportWithSites } else { self.kind },
             logo: None,
             template: self.slide_template.as_ref().map(|(_, template)| Arc::clone(template)),

@@ -98,8 +98,9 @@ impl PagePreview {
             Ok(picture) => picture,
             Err(reason) => return drop(text::muted(ui, reason)),
         };
-        if form.kind != ReportKind::Page {
-            draw_pager(ui, &mut self.index, picture.map_or(1, |it| it.pages));
+        let pages = picture.map_or(1, |it| it.pages);
+        if form.kind != ReportKind::Page || pages > 1 {
+            draw_pager(ui, &mut self.index, pages);
         }
         let is_slide = form.kind == ReportKind::Slides;
         let aspect = if is_slide { SLIDE } else { A4 };

@@ -24,6 +24,13 @@ use crate::content::{
 pub const MAX_REQUEST: usize = 400;
 /// Maximum length of the paragraph on a dimension, in characters.
 pub const MAX_PARAGRAPH: usize = 2_000;
+/// Maximum length of the facilitator's own sections, in characters.
+pub const MAX_SECTIONS: usize = 30_000;
+
+/// Returns the place of the facilitator's own sections among the paragraphs. No dimension has it.
+pub fn sections_place() -> NodeId {
+    NodeId::nearest("muster.sections")
+}
 
 /// Subject of a follow-up. Its value is the [`FollowUpValue`] of the same name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -50,7 +57,7 @@ pub enum FollowUpKey {
     Estimate(ActionId),
     /// The reviews to come.
     Interval,
-    /// A facilitator's words on one dimension of a review.
+    /// A facilitator's words on one dimension of a review, or her [own sections](sections_place).
     Paragraph(ReviewId, NodeId),
     /// An update of a signed review, by the time at which it was saved.
     Update(ReviewId, Timestamp),

@@ -75,6 +75,7 @@ impl Replica {
         let mut answers = Vec::new();
         let mut names = Vec::<String>::new();
         let mut ids = Vec::new();
+        let mut titles = Vec::new();
         let mut routes = BTreeMap::<_, Vec<Contact>>::new();
         for edit in edits {
             match edit {
@@ -90,6 +91,7 @@ impl Replica {
                     additions.push(edit);
                 }
                 GuestEdit::AssignByName { .. } => assignments.push(edit),
+                GuestEdit::SetJobTitle { .. } => titles.push(edit),
                 GuestEdit::Remove { .. } => ids.extend(write(self, edit)?),
                 GuestEdit::SetRoute { review, route, guests } => {
                     routes.entry((review, route)).or_default().extend(guests);
@@ -101,6 +103,9 @@ impl Replica {
         }
         ids.extend(self.write_in_batch(additions, write)?);
         ids.extend(self.write_in_batch(assignments, write)?);
+        for edit in titles {
+            ids.extend(write(self, edit)?);
+        }
         for ((review, route), guests) in routes {
             let parts = guests.chunks(MAX_ROUTES).map(|it| GuestEdit::SetRoute {
                 review,
@@ -135,6 +140,7 @@ impl Replica {
             GuestEdit::Add { .. }
             | GuestEdit::Remove { .. }
             | GuestEdit::AssignByName { .. }
+            | GuestEdit::SetJobTitle { .. }
             | GuestEdit::SetRoute { .. } => None,
         }
     }

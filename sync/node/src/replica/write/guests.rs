@@ -22,7 +22,11 @@ use muster_model::{
         refusal::{NamedItem, Refusal},
     },
 };
-use muster_scoring::answer::{Answer, Recording};
+use muster_scoring::answer::{
+    Answer, Recording,
+    judgement::{JudgementKey, JudgementValue},
+    setting::Setting,
+};
 
 use super::{WriteResult, refuse_edit};
 use crate::{
@@ -89,6 +93,12 @@ impl Replica {
                     Edit::Assign { review, member, add: nodes, remove: Vec::new() },
                     now,
                 )
+            }
+            GuestEdit::SetJobTitle { name, assessment, review, title } => {
+                let member = self.member_called(&name).ok_or(Refusal::AssignedStranger)?;
+                let (key, value) = (JudgementKey::JobTitle(member), JudgementValue::Text(title));
+                let settings = vec![Setting::Judgement { key, value: Some(value) }];
+                self.write_edit(Edit::Set { assessment, review: Some(review), settings }, now)
             }
             GuestEdit::Answer { guest, review, answers, route, date } => {
                 let by = self.me().ok_or(Refusal::NotAdmitted)?;

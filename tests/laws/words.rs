@@ -1,0 +1,58 @@
+//! Laws 17 and 18: the page names every fall, and prints people's words whole.
+
+use muster_core::result::page::BoardSummary;
+
+use crate::ledger::Round;
+
+/// Begins every text that a person writes in a series, and ends it.
+const FIRST: &str = "Whenever";
+const LAST: &str = "regardless";
+
+/// Returns a text of that many `words`, which has `subject` near its beginning.
+pub(crate) fn write(subject: &str, words: usize) -> String {
+    let filler = "the night staff prop the laundry door open with a chair, although".split(' ');
+    let middle: Vec<&str> = filler.cycle().take(words.saturating_sub(3)).collect();
+    format!("{FIRST} {subject} {} {LAST}", middle.join(" "))
+}
+
+/// Law 18 for the text of a file, in any language.
+#[track_caller]
+pub(crate) fn no_sentence_is_cut(text: &str) {
+    let text = text.to_lowercase();
+    for rest in text.split(&FIRST.to_lowercase()).filter(|it| it.contains("the night")).skip(1) {
+        let line = rest.lines().next().unwrap();
+        assert!(!line.contains("the night") || line.contains(LAST), "law 18: {line}");
+    }
+}
+
+/// Law 18 for the `report` in Markdown: a row of a chapter has a person's words or the framework's.
+pub(crate) fn no_stock_sentence_stands_beside_her_words(report: &str, page: &BoardSummary) {
+    let chapters = report.split_once("\n## Findings\n").map_or("", |(_, it)| it);
+    for row in chapters.lines().filter(|it| it.starts_with('|') && it.contains(LAST)) {
+        assert!(!row.contains("Reported") && !row.contains("Agreed"), "law 18: {row}");
+    }
+    for item in page.open.iter().filter(|it| it.title.contains(LAST)) {
+        assert!(!item.text.contains("Reported"), "law 18: {item:?}");
+    }
+}
+
+pub(crate) fn every_fall_is_named_or_counted(page: &BoardSummary, now: &Round, before: &Round) {
+    let has_fallen = |id| {
+        let (level, rest) = now.ratings[id].clone();
+        (level + 1, rest) <= before.ratings[id]
+    };
+    let fallen = now.shared(before).filter(|it| has_fallen(*it) && now.brief.has_result());
+    let listed: Vec<_> = page.worse.entries.iter().filter_map(|it| it.question.as_ref()).collect();
+    for id in fallen {
+        assert!(listed.contains(&id), "law 17: {id}");
+    }
+    assert!(listed.iter().all(|it| has_fallen(*it)), "law 17: {listed:?}");
+    let line = page.changes().iter().find(|it| it.is_alert).map_or_default(|it| it.text.clone());
+    let named = page.worse.entries.iter().take(5);
+    assert!(
+        named.into_iter().all(|it| line.contains(it.text.trim_end_matches('.'))),
+        "law 17: {line}"
+    );
+    let rest = listed.len().saturating_sub(5);
+    assert_eq!(line.contains(&format!("and {rest} more")), rest > 0, "law 17: {line}");
+}
