@@ -8,7 +8,7 @@ use muster_window::{
     widgets::{
         Button, chart, feedback, field, layout, level,
         level_list::{self, ListedLevel},
-        people, picker, progress, strip, text,
+        people, picker, strip, text,
     },
 };
 
@@ -51,7 +51,7 @@ fn draw_answer_widgets(ui: &mut egui::Ui, typed: &mut String) {
     level_list::show(ui, &levels, Some(2), None);
     ui.horizontal_wrapped(|ui| {
         picker::chip(ui, Some(icon::CIRCLE_HELP), "Don't know", "0", false);
-        picker::chip(ui, Some(icon::CIRCLE_SLASH), "Not applicable", "N", true);
+        picker::chip(ui, None, "Not applicable", "N", true);
     });
     picker::segmented(ui, "Basis", &["Claimed", "Documented", "Tested"], Some(1));
     field::area(ui, "Comment", "Why this level", 2, typed);
@@ -69,7 +69,6 @@ fn draw_answer_widgets(ui: &mut egui::Ui, typed: &mut String) {
 fn draw_result_widgets(ui: &mut egui::Ui) {
     level::rise(ui, "2", "3", "From 2 to 3");
     level::range(ui, egui::vec2(96.0, 28.0), 1..=3, 5, "3 answers, from 2 to 4");
-    progress::bar(ui, "Answers", 17, 40);
     let all: Vec<people::PersonBadge<'_>> = NAMES
         .iter()
         .enumerate()

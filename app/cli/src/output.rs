@@ -160,10 +160,7 @@ impl CliOutput {
 
     /// Prints rows with aligned columns, unless the output is JSON. The first row is the heading.
     pub(crate) fn table(&mut self, rows: &[Vec<String>]) -> Result<(), Failure> {
-        for line in align_columns(rows) {
-            self.line(line)?;
-        }
-        Ok(())
+        self.lines(align_columns(rows))
     }
 
     /// Prints the headline and the remedy of a failure, if it has any, to standard error. They are
@@ -185,14 +182,11 @@ impl CliOutput {
 
 /// Returns `value` as JSON text with sorted keys and the format version.
 pub(crate) fn json_text(value: impl Serialize) -> io::Result<String> {
-    Ok(versioned_text(serde_json::to_value(value)?))
-}
-
-fn versioned_text(mut value: Value) -> String {
+    let mut value = serde_json::to_value(value)?;
     if let Value::Object(fields) = &mut value {
         fields.insert("format".to_owned(), FORMAT.into());
     }
-    escape_control(&format!("{value:#}\n")).into_owned()
+    Ok(escape_control(&format!("{value:#}\n")).into_owned())
 }
 
 /// Returns whether `character` could control a terminal, or change the order in which it shows

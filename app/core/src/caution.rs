@@ -3,6 +3,7 @@
 
 mod members;
 
+use itertools::Itertools as _;
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_model::{intent::Caution, snapshot::Workspace};
 use muster_scoring::framework::Framework;
@@ -185,10 +186,8 @@ fn unsubmitted(workspace: &Workspace, members: &[MemberId], consequence: &str) -
 
 /// Names members in the order in which they joined.
 fn list_members(workspace: &Workspace, members: &[MemberId]) -> String {
-    let mut people: Vec<_> =
-        members.iter().map(|it| labels::member_label(workspace, *it)).collect();
-    people.sort_by_key(|it| it.seniority);
-    labels::join_names(&people.iter().map(|it| it.name.as_str()).collect::<Vec<_>>())
+    let people = members.iter().map(|it| labels::member_label(workspace, *it));
+    labels::join_names(&people.sorted_by_key(|it| it.seniority).map(|it| it.name).collect_vec())
 }
 
 fn framework_of(workspace: &Workspace, review: ReviewId) -> Option<&Framework> {
@@ -199,7 +198,7 @@ fn list_questions(workspace: &Workspace, review: ReviewId, questions: &[NodeId])
     let framework = framework_of(workspace, review);
     let name =
         |id: &NodeId| framework.map_or_else(|| id.to_string(), |it| labels::question_label(it, id));
-    questions.iter().map(name).collect::<Vec<_>>().join(", ")
+    questions.iter().map(name).join(", ")
 }
 
 fn is_exclusion(workspace: &Workspace, review: ReviewId, question: &NodeId) -> bool {

@@ -17,6 +17,7 @@ pub mod telling;
 
 use std::collections::BTreeMap;
 
+use itertools::Itertools as _;
 use muster_base::{
     ids::{ActionId, AssessmentId, NodeId, ReviewId},
     money::{CostTotal, Money},
@@ -327,9 +328,8 @@ impl PlanView {
     /// Returns the actions of `plan` in the order of this view.
     pub fn arrange<'a>(&self, plan: &'a ActionPlan) -> Vec<&'a Action> {
         let places: BTreeMap<ActionId, usize> = self.actions().map(|it| it.id).zip(0..).collect();
-        let mut actions = plan.actions_as_added();
-        actions.sort_by_key(|it| places.get(&it.id).copied().unwrap_or(usize::MAX));
-        actions
+        let place = |it: &&Action| places.get(&it.id).copied().unwrap_or(usize::MAX);
+        plan.actions_as_added().into_iter().sorted_by_key(place).collect()
     }
 
     /// Returns the actions that are overdue.
@@ -340,9 +340,7 @@ impl PlanView {
     /// Names the owners of overdue actions whose news are too old, and returns one of these actions.
     pub fn describe_old_news(&self) -> Option<(String, ActionId)> {
         let unconfirmed: Vec<_> = self.actions().filter(|it| it.no_news_since.is_some()).collect();
-        let mut names: Vec<&str> = unconfirmed.iter().map(|it| it.owner_name.as_str()).collect();
-        names.sort_unstable();
-        names.dedup();
+        let names = unconfirmed.iter().map(|it| &it.owner_name).sorted().dedup().collect_vec();
         let sentence = tr!("plan-old-news", names = labels::join_names(&names));
         Some((sentence, unconfirmed.first()?.id))
     }

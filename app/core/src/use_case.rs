@@ -24,6 +24,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use itertools::Itertools as _;
 use muster_base::{
     ids::{EnvelopeId, WorkspaceId},
     time::{Date, Timestamp},
@@ -292,10 +293,7 @@ impl<F> Outcome<F> {
     pub fn paragraph(&self) -> String {
         let sentences = self.warnings.iter().chain(&self.details);
         let end = |it: &str| if it.ends_with(['?', '!']) { "" } else { "." };
-        sentences
-            .map(|it| format!("{}{}", it.trim_end_matches('.'), end(it)))
-            .collect::<Vec<_>>()
-            .join(" ")
+        sentences.map(|it| format!("{}{}", it.trim_end_matches('.'), end(it))).join(" ")
     }
 }
 

@@ -195,9 +195,7 @@ impl WriteForm {
     fn guests(&self) -> Vec<MemberId> {
         let is_asked =
             |it: &&Member| uses_form(&self.book, it) || (it.guest && self.members.contains(&it.id));
-        let mut guests: Vec<&Member> = self.workspace.members.values().filter(is_asked).collect();
-        guests.sort_by_key(|it| it.seniority);
-        guests.into_iter().map(|it| it.id).collect()
+        self.workspace.members_by_seniority().filter(is_asked).map(|it| it.id).collect()
     }
 
     /// Returns the form. It keeps its link if it is the same as before.

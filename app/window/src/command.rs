@@ -8,6 +8,7 @@ pub mod screen;
 
 use std::path::PathBuf;
 
+use egui::Key;
 use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
 use muster_core::{
     navigation::screen::Screen,
@@ -37,7 +38,7 @@ use crate::{
     },
 };
 
-pub use keys::{KeyShortcut, ShortcutKey};
+pub use keys::KeyShortcut;
 
 /// An action that the user requested with a click, a key or the palette.
 #[derive(Debug)]
@@ -266,19 +267,19 @@ impl WindowCommand {
     fn keys(self) -> Option<KeyShortcut> {
         Some(match self {
             Self::Go(screen) => return screen::keys(screen),
-            Self::Palette => KeyShortcut::ctrl(ShortcutKey::K),
+            Self::Palette => KeyShortcut::ctrl(Key::K),
             Self::Find => KeyShortcut::FILTER,
-            Self::Help => KeyShortcut::plain(ShortcutKey::Questionmark),
-            Self::Details => KeyShortcut::plain(ShortcutKey::F4),
-            Self::Undo => KeyShortcut::ctrl(ShortcutKey::Z),
-            Self::Redo => KeyShortcut::ctrl_shift(ShortcutKey::Z),
-            Self::SyncNow => KeyShortcut::plain(ShortcutKey::F5),
-            Self::SyncAndBackup => KeyShortcut::alt(ShortcutKey::Num0),
-            Self::OpenFile => KeyShortcut::ctrl(ShortcutKey::O),
-            Self::Larger => KeyShortcut::ctrl(ShortcutKey::Plus),
-            Self::Smaller => KeyShortcut::ctrl(ShortcutKey::Minus),
-            Self::NormalSize => KeyShortcut::ctrl(ShortcutKey::Num0),
-            Self::Quit => KeyShortcut::ctrl(ShortcutKey::Q),
+            Self::Help => KeyShortcut::plain(Key::Questionmark),
+            Self::Details => KeyShortcut::plain(Key::F4),
+            Self::Undo => KeyShortcut::ctrl(Key::Z),
+            Self::Redo => KeyShortcut::ctrl_shift(Key::Z),
+            Self::SyncNow => KeyShortcut::plain(Key::F5),
+            Self::SyncAndBackup => KeyShortcut::alt(Key::Num0),
+            Self::OpenFile => KeyShortcut::ctrl(Key::O),
+            Self::Larger => KeyShortcut::ctrl(Key::Plus),
+            Self::Smaller => KeyShortcut::ctrl(Key::Minus),
+            Self::NormalSize => KeyShortcut::ctrl(Key::Num0),
+            Self::Quit => KeyShortcut::ctrl(Key::Q),
             Self::Messages
             | Self::Devices
             | Self::ContinueWorkspace

@@ -23,7 +23,7 @@ pub struct PageState {
     /// On Join.
     pub join: join::JoinPageState,
     /// The dialog for joining by file, which any page can open.
-    pub join_file: join_file::JoinFileState,
+    pub join_file: join_file::JoinFileStage,
     /// On Sync and backup.
     pub exchange: exchange::ExchangeState,
     /// Folders that are being chosen, added, read or removed.

@@ -179,12 +179,7 @@ impl WindowState {
     /// Looks for conflicting values if the workspace shown has changed.
     fn update_conflicts(&mut self, node_state: &NodeState) {
         let current = self.synced_workspace(node_state);
-        let is_same = match (current, &self.conflicts.workspace) {
-            (Some(current), Some(previous)) => Arc::ptr_eq(current, previous),
-            (None, None) => true,
-            (Some(_), None) | (None, Some(_)) => false,
-        };
-        if !is_same {
+        if current.map(Arc::as_ptr) != self.conflicts.workspace.as_ref().map(Arc::as_ptr) {
             let has_any = current.is_some_and(|it| {
                 !it.workspace.conflicts().is_empty() || !it.workspace.rival_edits().is_empty()
             });

@@ -17,6 +17,7 @@ use std::{
     sync::Arc,
 };
 
+use itertools::Itertools as _;
 use muster_base::ids::{MemberId, NodeId, OptionId};
 use muster_scoring::{
     answer::{Answer, AnswerValue},
@@ -83,9 +84,7 @@ pub fn match_questions(before: &Framework, after: &Framework) -> Vec<QuestionMat
     let old = question_positions(before);
     let new = question_positions(after);
     let in_order = |ids: BTreeSet<&NodeId>, positions: &BTreeMap<&NodeId, usize>| {
-        let mut ids: Vec<&NodeId> = ids.into_iter().collect();
-        ids.sort_by_key(|it| positions.get(it));
-        ids.into_iter().cloned().collect::<Vec<_>>()
+        ids.into_iter().sorted_by_key(|it| positions.get(it)).cloned().collect::<Vec<_>>()
     };
     let mut matched_old: BTreeSet<&NodeId> = BTreeSet::new();
     let mut matched_new: BTreeSet<&NodeId> = BTreeSet::new();

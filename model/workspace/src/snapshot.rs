@@ -47,6 +47,7 @@ use std::{
     sync::Arc,
 };
 
+use itertools::Itertools as _;
 use muster_base::{
     derived::{DerivedValue, Lazy},
     ids::{
@@ -252,6 +253,16 @@ impl Workspace {
             }
         }
         latest.into_values().collect()
+    }
+
+    /// Returns all members in the order in which they joined.
+    pub fn members_by_seniority(&self) -> impl Iterator<Item = &Member> {
+        self.members.values().sorted_by_key(|it| it.seniority)
+    }
+
+    /// Returns all reviews, oldest first.
+    pub fn reviews_in_order(&self) -> impl DoubleEndedIterator<Item = &Arc<Review>> {
+        self.reviews.values().sorted_by_key(|it| it.ordinal)
     }
 
     /// Returns the sign-off of `review`, if it has one.

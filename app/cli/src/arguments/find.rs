@@ -10,6 +10,7 @@ mod matching;
 
 use std::sync::Arc;
 
+use itertools::Itertools as _;
 use muster_base::ids::{Name, NodeId, WorkspaceId};
 use muster_formats::answers::sheet;
 use muster_model::{
@@ -439,23 +440,18 @@ pub(crate) fn target_level(
         if levels.is_empty() {
             return Failure::usage(tr!("explain-setting-no-levels", place = name), "");
         }
-        let mut options = Vec::new();
-        let mut tiers = Vec::new();
-        for level in &levels {
-            let text = labels::target_level(framework, &node.id, &level.as_target());
-            let known = match level {
-                AvailableTarget::Option(_) => &mut options,
-                AvailableTarget::Rung(_) => &mut tiers,
-            };
-            if !known.contains(&text) {
-                known.push(text);
-            }
-        }
+        let label =
+            |it: &AvailableTarget<'_>| labels::target_level(framework, &node.id, &it.as_target());
+        let (options, tiers): (Vec<_>, Vec<_>) =
+            levels.iter().partition(|it| matches!(it, AvailableTarget::Option(_)));
         // The name of a level has a comma after its number.
-        let known = [options.join("; "), tiers.join(", ")];
-        let known: Vec<String> = known.into_iter().filter(|it| !it.is_empty()).collect();
-        let headline = format!("“{name}” has no level “{wanted}”");
-        Failure::usage(headline, format!("It can aim at {}", known.join("; ")))
+        let options = options.into_iter().map(label).unique().join("; ");
+        let tiers = tiers.into_iter().map(label).unique().join(", ");
+        let known = labels::join_filled(&[&options, &tiers], "; ");
+        Failure::usage(
+            format!("“{name}” has no level “{wanted}”"),
+            format!("It can aim at {known}"),
+        )
     })
 }
 

@@ -130,9 +130,7 @@ pub(super) async fn run(
             &context.framework,
             question,
         );
-        standing
-            .iter()
-            .try_for_each(|it| out.note(format!("{it}. That stands; --clear withdraws it.")))?;
+        out.notes(standing.iter().map(|it| format!("{it}. That stands; --clear withdraws it.")))?;
     }
     out.json(json!({ "question": question.id, "agreed": agreed }))
 }

@@ -209,8 +209,7 @@ impl Args {
         };
         let path = self.out.clone().unwrap_or_else(|| form::file_name(tool).into());
         let outcome = session.run(&WriteForm::new(ask, tool, path), UserConsent::Missing).await?;
-        out.describe(&outcome)?;
-        out.json(outcome)
+        out.outcome(&outcome)
     }
 
     fn find_named(&self, context: &ReviewContext) -> Result<Vec<MemberId>, Failure> {
@@ -248,14 +247,8 @@ impl Args {
             out.notes(ask::describe_owners_outside(workspace, review, now))?;
             return Ok(telling::people_to_tell(workspace, review, &book.contacts, now));
         }
-        let mut members = telling::people_concerned(workspace, review, now);
-        if let Some(other) = named.iter().find(|it| !members.contains(it)) {
-            let name = labels::member_name(workspace, *other);
-            let headline = format!("{name} isn't among the others who answered or own an action");
-            return Err(Failure::failed(headline, ""));
-        }
-        members.retain(|it| named.contains(it));
-        Ok(members)
+        let members = telling::people_concerned(workspace, review, now);
+        self.choose_among(context, members, "isn't among the others who answered or own an action")
     }
 
     /// Prints the line of a file that was written, and the text of its mail if it is wanted.
@@ -277,11 +270,7 @@ impl Args {
         let no_address = file.mail.as_ref().is_some_and(|it| it.address.is_empty());
         let note = if no_address { ", without an address" } else { "" };
         out.line(format!("{}  {subject}{note}", path.display()))?;
-        let Some(mail) = &file.mail else { return Ok(()) };
-        if self.text {
-            print_mail(mail, out)?;
-        }
-        Ok(())
+        file.mail.as_ref().filter(|_| self.text).map_or(Ok(()), |it| print_mail(it, out))
     }
 
     /// Selects the recipients from the respondents with unanswered questions: those that the

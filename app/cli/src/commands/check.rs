@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use itertools::Itertools as _;
 use muster_base::time::Date;
 use muster_core::{
     brief::{BriefCheck, describe_check_reason, listed_checks},
@@ -161,11 +162,8 @@ impl<'a> StoredChecks<'a> {
                 CheckRelation::Retest([only.id].into())
             }
             (None, Some(ids)) => {
-                CheckRelation::Retest(ids.iter().map(|it| Ok(self.find(it)?.id)).collect::<Result<
-                    _,
-                    Failure,
-                >>(
-                )?)
+                let checks = ids.iter().map(|it| self.find(it));
+                CheckRelation::Retest(checks.map_ok(|it| it.id).collect::<Result<_, _>>()?)
             }
             (None, None) if args.also => CheckRelation::Further,
             (None, None) if check.needs_relation(log, context.workspace().me) => {
@@ -212,10 +210,10 @@ impl<'a> StoredChecks<'a> {
 
     fn list_standing(&self) -> String {
         let describe = |it: &LoggedCheck| {
-            let words = it.check.seen.split_whitespace().collect::<Vec<_>>().join(" ");
+            let words = it.check.seen.split_whitespace().join(" ");
             format!("{} of {} (“{words}”)", it.id.short(), labels::format_day(it.check.date))
         };
-        self.log.standing(&self.question.id).map(describe).collect::<Vec<_>>().join("; ")
+        self.log.standing(&self.question.id).map(describe).join("; ")
     }
 }
 

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use clap::ValueEnum;
+use itertools::Itertools as _;
 use muster_core::{
     setup::{
         library, network_mode,
@@ -183,18 +184,15 @@ fn read(session: &CliSession, key: Key) -> Result<String, Failure> {
         Key::Template => path(ProfileFile::Template),
         Key::Frameworks => {
             let shared = library::read_library(&[library::profile_folder(dir)]).frameworks;
-            shared.iter().map(|it| find::full_name(it)).collect::<Vec<_>>().join(",")
+            shared.iter().map(|it| find::full_name(it)).join(",")
         }
     })
 }
 
 fn name_old_relays(switches: &SyncSwitches) -> String {
     let old = switches.relay_move.iter().flat_map(|it| it.old_relays(clock::now()));
-    let operators: Vec<_> = old.filter_map(DirectSync::operator).collect();
-    if operators.is_empty() {
-        return "none".to_owned();
-    }
-    operators.iter().map(relay_name).collect::<Vec<_>>().join(",")
+    let names = old.filter_map(DirectSync::operator).map(|it| relay_name(&it).to_owned()).join(",");
+    if names.is_empty() { "none".to_owned() } else { names }
 }
 
 async fn end_move(session: &CliSession, value: &str, consent: UserConsent) -> Result<(), Failure> {
@@ -360,10 +358,8 @@ fn set_frameworks(session: &CliSession, ids: &str) -> Result<(), Failure> {
     let dir = session.data_dir();
     let wanted = ids.split_terminator(',').map(|id| find_framework(session, id));
     let wanted = wanted.collect::<Result<Vec<_>, _>>()?;
-    let allowed: Vec<_> = wanted
-        .iter()
-        .map(|it| library::Shareable::new(it).map_err(Failure::Failed))
-        .collect::<Result<_, _>>()?;
+    let allowed = wanted.iter().map(|it| library::Shareable::new(it));
+    let allowed = allowed.collect::<Result<Vec<_>, _>>().map_err(Failure::Failed)?;
     let mut former = library::read_library(&[library::profile_folder(dir)]).frameworks;
     former.retain(|old| wanted.iter().all(|it| it.hash() != old.hash()));
     let not_written = |err| Failure::file("written", dir, &err);

@@ -2,6 +2,7 @@
 
 use std::{ffi::OsString, path::PathBuf};
 
+use itertools::Itertools as _;
 use muster_core::import::open_file::OpenedFile;
 use muster_intake::mail::unpack::UnpackedFiles;
 use muster_scoring::answer::AnswerRoute;
@@ -72,9 +73,7 @@ impl Args {
     }
 
     pub(crate) fn file_names(&self) -> String {
-        let names =
-            self.files.iter().filter_map(|it| it.file_name()).map(|it| it.to_string_lossy());
-        names.collect::<Vec<_>>().join(", ")
+        self.files.iter().filter_map(|it| it.file_name()).map(|it| it.to_string_lossy()).join(", ")
     }
 
     /// Returns an import for each of Muster's own files, and one for all others.

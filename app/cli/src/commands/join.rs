@@ -87,10 +87,7 @@ pub(super) async fn run(
             .await
             .map_err(|it| explain_rejoining(session, id, it))?;
 
-        describe_relay(ticket)
-            .filter(|_| session.mode().is_none())
-            .iter()
-            .try_for_each(|it| out.line(it))?;
+        out.lines(describe_relay(ticket).filter(|_| session.mode().is_none()))?;
         warnings = opened.warnings;
         ask_for_admission(session, id).await;
     }
@@ -110,10 +107,8 @@ pub(super) async fn run(
         out.line(format!("{}. {}", advice.headline, advice.remedy))?;
     } else {
         out.describe(&outcome)?;
-        describe_words(synced)
-            .into_iter()
-            .chain(describe_past_due(ticket, local_time::today()))
-            .try_for_each(|it| out.line(it))?;
+        out.lines(describe_words(synced))?;
+        out.lines(describe_past_due(ticket, local_time::today()))?;
     }
     if let Some(name) = &ticket.folder
         && shared_folder(&synced.sync).is_none()

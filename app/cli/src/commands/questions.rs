@@ -1,5 +1,6 @@
 //! `muster questions`.
 
+use itertools::Itertools as _;
 use muster_core::setup::framework::QuestionView;
 use muster_formats::answers::sheet;
 use serde_json::json;
@@ -42,10 +43,7 @@ pub(super) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
         }
     }
     let scales = framework.pack().scales.values();
-    let mut legends: Vec<_> = scales.map(|it| sheet::levels_in_words(&framework, it)).collect();
-    legends.dedup();
-    for legend in legends {
-        out.line(format!("\nLevels: {legend}"))?;
-    }
+    let legends = scales.map(|it| sheet::levels_in_words(&framework, it)).dedup();
+    out.lines(legends.map(|it| format!("\nLevels: {it}")))?;
     out.json(json!({ "questions": questions }))
 }

@@ -5,6 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use itertools::Itertools as _;
 use muster_base::ids::WorkspaceId;
 use muster_core::{
     setup::{
@@ -256,12 +257,8 @@ fn find_on_this_device(
         }
         [] => "Name a backup, a shared folder or a sync file: `muster restore PATH`".to_owned(),
         several => {
-            let paths: Vec<String> =
-                several.iter().map(|it| it.path.display().to_string()).collect();
-            format!(
-                "Name the folder of the organisation whose key or passphrase is lost: {}",
-                paths.join(", ")
-            )
+            let paths = several.iter().map(|it| it.path.display()).join(", ");
+            format!("Name the folder of the organisation whose key or passphrase is lost: {paths}")
         }
     };
     Err(Failure::usage("The place to restore from is missing", remedy))

@@ -98,7 +98,7 @@ fn note_submission_state(
     {
         out.line(format!("This came after collecting ended, and doesn't count yet. {advice}"))?;
     }
-    before.sealed_note().map_or(Ok(()), |it| out.note(it))
+    out.notes(before.sealed_note())
 }
 
 /// Tells a user who has reported only changes how to keep their other answers.

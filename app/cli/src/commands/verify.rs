@@ -54,18 +54,12 @@ pub(crate) async fn run(
     let found = session.node().verify(workspace).await?;
     let problems = explain::describe_problems(&found);
     print_counts(&found, out)?;
-    for problem in &problems {
-        out.line(format!("wrong: {problem}"))?;
-    }
+    out.lines(problems.iter().map(|it| format!("wrong: {it}")))?;
     let synced = session.synced_workspace()?;
     let alarms = tampering_alarms(&synced.workspace);
-    for alarm in &alarms {
-        out.line(format!("ALARM: {alarm}"))?;
-    }
+    out.lines(alarms.iter().map(|it| format!("ALARM: {it}")))?;
     let differences = list_differences(&synced.workspace);
-    for difference in &differences {
-        out.line(format!("differs: {difference}"))?;
-    }
+    out.lines(differences.iter().map(|it| format!("differs: {it}")))?;
     let mut warnings = explain::describe_notes(&synced.workspace);
     warnings.extend(versions::describe_unreadable(&synced.workspace));
     for warning in warnings.iter().filter(|it| !alarms.contains(it) && !problems.contains(it)) {
@@ -143,10 +137,8 @@ fn print_counts(found: &VerifyReport, out: &mut CliOutput) -> Result<(), Failure
 
 /// Lists what this version calculates differently, in each signed version of each review.
 fn list_differences(workspace: &Workspace) -> Vec<String> {
-    let mut reviews: Vec<_> = workspace.reviews.values().collect();
-    reviews.sort_by_key(|it| it.ordinal);
     let mut lines = Vec::new();
-    for review in reviews {
+    for review in workspace.reviews_in_order() {
         for version in workspace.earlier_versions(review) {
             let signed = workspace.signed_version(review, version).into_iter();
             let differences = signed.flat_map(|it| brief::list_differences(workspace, it));
@@ -163,9 +155,8 @@ fn list_differences(workspace: &Workspace) -> Vec<String> {
 /// Returns the titles of the reviews whose current version has another tier than this version of
 /// Muster calculates.
 fn reviews_with_other_tier(workspace: &Workspace) -> Vec<&str> {
-    let mut reviews: Vec<_> = workspace.reviews.values().filter(|it| it.has_other_tier()).collect();
-    reviews.sort_by_key(|it| it.ordinal);
-    reviews.into_iter().map(|it| it.title.as_str()).collect()
+    let reviews = workspace.reviews_in_order().filter(|it| it.has_other_tier());
+    reviews.map(|it| it.title.as_str()).collect()
 }
 
 /// Returns a warning for each lane whose entry in a reveal was tampered with. Only a modified

@@ -33,21 +33,11 @@ pub(crate) fn describe_status(synced: &SyncedWorkspace, status: &FolderStatus) -
 /// Prints a line for each folder, and for each skipped file that waiting won't help.
 pub(crate) fn print_statuses(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
     for status in &synced.sync.folders {
-        print_status(synced, status, out)?;
+        out.line(describe_status(synced, status))?;
+        let skipped = folder::skipped_files(&synced.workspace, status).into_iter();
+        let overdue = skipped.filter(|it| it.is_overdue(clock::now()));
+        out.lines(overdue.map(|it| format!("  {}", folder::describe_skipped(it))))?;
         print_notice(&synced.workspace, status, out)?;
-    }
-    Ok(())
-}
-
-fn print_status(
-    synced: &SyncedWorkspace,
-    status: &FolderStatus,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    out.line(describe_status(synced, status))?;
-    let skipped = folder::skipped_files(&synced.workspace, status);
-    for file in skipped.into_iter().filter(|it| it.is_overdue(clock::now())) {
-        out.line(format!("  {}", folder::describe_skipped(file)))?;
     }
     Ok(())
 }

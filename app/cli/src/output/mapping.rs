@@ -1,6 +1,7 @@
 //! Prints a table that is being imported. Each column gets a line, so that a wide table fits the
 //! terminal.
 
+use itertools::Itertools as _;
 use muster_core::import::mapping::{
     CellReading, MappedCell, MappingView, Selector, SelectorState, one_line,
 };
@@ -21,10 +22,10 @@ pub(crate) fn print(view: &MappingView, out: &mut CliOutput) -> Result<(), Failu
     let mut lines = vec![["", "heading", "read as", "first cells"].map(str::to_owned).to_vec()];
     for (column, list) in view.columns.iter().enumerate() {
         let cells = view.rows.iter().filter_map(|it| it.cells.get(column));
-        let samples: Vec<String> =
-            cells.filter(|it| !it.text.is_empty()).take(SAMPLES).map(describe_cell).collect();
+        let samples =
+            cells.filter(|it| !it.text.is_empty()).take(SAMPLES).map(describe_cell).join(" | ");
         let heading = one_line(&list.label, 24);
-        lines.push(vec![view.letter(column), heading, describe_choice(list), samples.join(" | ")]);
+        lines.push(vec![view.letter(column), heading, describe_choice(list), samples]);
     }
     out.table(&lines)?;
     for group in view.words.iter().filter(|it| !it.words.is_empty()) {
@@ -85,11 +86,8 @@ pub(crate) fn unknown(
     name: &str,
     available: impl IntoIterator<Item = String>,
 ) -> Failure {
-    let available: Vec<String> = available.into_iter().take(MAX_AVAILABLE).collect();
-    Failure::usage(
-        format!("There is no {what} “{name}”"),
-        format!("Available: {}", available.join(", ")),
-    )
+    let available = available.into_iter().take(MAX_AVAILABLE).join(", ");
+    Failure::usage(format!("There is no {what} “{name}”"), format!("Available: {available}"))
 }
 
 /// Asks a question on the terminal, if there is one. Returns whether the user agreed.

@@ -54,10 +54,7 @@ pub(crate) fn same_titles(workspace: &Workspace) -> Vec<String> {
 
 /// Points out a due date that has passed already.
 pub(crate) fn note_past_due(due: Option<Date>, out: &mut CliOutput) -> Result<(), Failure> {
-    match due.filter(|it| *it < local_time::today()) {
-        Some(due) => out.note(format!("{due} is in the past.")),
-        None => Ok(()),
-    }
+    out.notes(due.filter(|it| *it < local_time::today()).map(|it| format!("{it} is in the past.")))
 }
 
 /// Returns the questions that neither a member nor an invited person has.

@@ -77,10 +77,9 @@ pub(crate) fn source_name(context: &ReviewContext) -> Option<String> {
 /// questions. A respondent without assignments gets all questions of the review.
 pub(crate) fn own_questions(context: &ReviewContext) -> Vec<&Node> {
     let mut questions = context.framework.questions();
-    let assigned = match context.respondent() {
-        Some(respondent) => context.review.questions_of(&context.framework, respondent),
-        None => Vec::new(),
-    };
+    let assigned = context
+        .respondent()
+        .map_or_default(|it| context.review.questions_of(&context.framework, it));
     let asked =
         if assigned.is_empty() { context.review.questions(&context.framework) } else { assigned };
     let is_answered = |id: &NodeId| {

@@ -83,9 +83,7 @@ pub(crate) async fn import_bundle(
         out.line(delivery::with_command(imported, &note, "reply"))?;
     }
     let refused = describe_bundle_refusals(&summary.refused);
-    for sentence in &refused {
-        out.line(format!("Rejected: {sentence}"))?;
-    }
+    out.lines(refused.iter().map(|it| format!("Rejected: {it}")))?;
     if mode == BundleImportMode::DryRun {
         out.note(tr!("bundles-nothing-changed"))?;
     }

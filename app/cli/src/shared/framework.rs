@@ -3,6 +3,7 @@
 
 use std::{path::Path, sync::Arc};
 
+use itertools::Itertools as _;
 use muster_core::{setup::library, text::labels};
 use muster_formats::{ImportError, ImportProblem};
 use muster_scoring::framework::{self, Framework};
@@ -22,33 +23,26 @@ const MAX_LISTED: usize = 50;
 
 /// Returns the frameworks that ship with Muster, are imported or are in use, the default first.
 pub(crate) fn known_frameworks(session: &CliSession) -> Vec<Arc<Framework>> {
-    let mut all = framework::shipped_frameworks();
     let imported = library::read_library(&session.library_folders()).frameworks;
+    with_used(session, [framework::shipped_frameworks(), imported].concat())
+}
+
+/// Returns `frameworks` and then those that the chosen workspace uses, each once.
+fn with_used(session: &CliSession, frameworks: Vec<Arc<Framework>>) -> Vec<Arc<Framework>> {
     let synced = session.synced_workspace().ok();
     let used = synced.iter().flat_map(|it| it.workspace.frameworks.values().cloned());
-    for framework in imported.into_iter().chain(used) {
-        if all.iter().all(|it| it.hash() != framework.hash()) {
-            all.push(framework);
-        }
-    }
-    all
+    frameworks.into_iter().chain(used).unique_by(|it| it.hash()).collect()
 }
 
 /// Returns the frameworks, imported or in use, whose id or full name is `wanted`, or whose hash
 /// begins with it. Files of other frameworks aren't read.
 pub(crate) fn find_exact(session: &CliSession, wanted: &str) -> Vec<Arc<Framework>> {
-    let mut all: Vec<Arc<Framework>> = Vec::new();
-    let imported = library::read_named(&session.library_folders(), wanted).frameworks;
-    let synced = session.synced_workspace().ok();
-    let used = synced.iter().flat_map(|it| it.workspace.frameworks.values().cloned());
+    let mut all =
+        with_used(session, library::read_named(&session.library_folders(), wanted).frameworks);
     let has_hash = |it: &Framework| wanted.len() >= 8 && it.hash().to_string().starts_with(wanted);
-    for it in imported.into_iter().chain(used) {
-        let fits =
-            it.pack().id.as_str() == wanted || has_hash(&it) || find::full_name(&it) == wanted;
-        if fits && all.iter().all(|known| known.hash() != it.hash()) {
-            all.push(it);
-        }
-    }
+    all.retain(|it| {
+        it.pack().id.as_str() == wanted || has_hash(it) || find::full_name(it) == wanted
+    });
     all
 }
 

@@ -1,5 +1,6 @@
 //! Sentences about the cautions that concern members and their devices.
 
+use itertools::Itertools as _;
 use muster_base::ids::{DeviceId, MemberId};
 use muster_model::snapshot::Workspace;
 
@@ -42,10 +43,8 @@ pub(super) fn answers_stay(workspace: &Workspace, member: MemberId) -> Advice {
 
 pub(super) fn answers_excluded(workspace: &Workspace, member: MemberId) -> Advice {
     let reviews = workspace.reviews_to_exclude_from(member);
-    let titles: Vec<String> =
-        reviews.iter().map(|it| tr!("labels-quoted", text = &it.title)).collect();
+    let reviews = reviews.iter().map(|it| tr!("labels-quoted", text = &it.title)).join(", ");
     let name = plain_name(workspace, member);
-    let reviews = titles.join(", ");
     let headline = tr!("caution-excluded", name = name, reviews = reviews);
     Advice::new(headline, tr!("caution-excluded-means"))
 }

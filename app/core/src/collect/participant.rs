@@ -197,9 +197,7 @@ impl<'a> Roll<'a> {
     pub fn participants(&self) -> Vec<Participant> {
         let Self { workspace, review, .. } = *self;
         let mut all = Vec::new();
-        let mut members: Vec<&Member> = workspace.members.values().collect();
-        members.sort_by_key(|it| it.seniority);
-        for member in members {
+        for member in workspace.members_by_seniority() {
             if member.removed.is_none()
                 || review.lanes.contains_key(&member.id)
                 || self.is_excluded(member)

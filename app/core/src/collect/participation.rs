@@ -36,10 +36,8 @@ pub fn without_answer<'a>(
                 || stated.is_some_and(|it| it.now.answer.is_some())
         })
     };
-    let asked = workspace.members.values().filter(|it| is_asked(it));
-    let mut members: Vec<&Member> = asked.filter(|it| !may_have_answered(it)).collect();
-    members.sort_by_key(|it| it.seniority);
-    members
+    let asked = workspace.members_by_seniority().filter(|it| is_asked(it));
+    asked.filter(|it| !may_have_answered(it)).collect()
 }
 
 /// Returns the ids of `question` and of its ancestors; none if it isn't below `nodes`.
@@ -84,8 +82,7 @@ pub fn missing<'a>(
     framework: &'a Framework,
 ) -> Vec<MissingRespondent<'a>> {
     let is_asked = |it: &&Member| it.may_answer() && Some(it.id) != workspace.me;
-    let mut members: Vec<&Member> = workspace.members.values().filter(is_asked).collect();
-    members.sort_by_key(|it| it.seniority);
+    let members = workspace.members_by_seniority().filter(is_asked);
     let unanswered = |member: &'a Member| {
         let lane = review.lanes.get(&member.id);
         let mut questions = review.questions_asked_of(framework, member.id);
@@ -103,7 +100,7 @@ pub fn missing<'a>(
             has_begun: progress.answered > 0,
         })
     };
-    members.into_iter().filter_map(unanswered).collect()
+    members.filter_map(unanswered).collect()
 }
 
 /// Returns whether `member` has submitted. A guest whose answers were all taken back, as by undoing

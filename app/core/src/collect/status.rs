@@ -60,9 +60,7 @@ impl<'a> ReviewSummary<'a> {
 
     /// Summarises all reviews, oldest first.
     pub fn all(workspace: &'a Workspace, today: Date) -> Vec<Self> {
-        let mut reviews: Vec<_> = workspace.reviews.values().collect();
-        reviews.sort_by_key(|it| it.ordinal);
-        reviews.into_iter().map(|it| Self::new(workspace, it, today)).collect()
+        workspace.reviews_in_order().map(|it| Self::new(workspace, it, today)).collect()
     }
 }
 

@@ -8,7 +8,7 @@ use muster_model::{
     snapshot::{LaneView, Review, Workspace},
 };
 use muster_scoring::{
-    answer::{AnswerValue, Recording},
+    answer::Recording,
     framework::{Framework, Node},
 };
 use serde::Serialize;
@@ -131,11 +131,7 @@ impl<'a> Choice<'a> {
     ) -> Option<Self> {
         let answer = lane.counted.get(&question.id).and_then(|it| it.now.answer.as_deref());
         let text = answer.map(|it| labels::describe_full_answer(framework, Some(question), it));
-        let option = if let Some(AnswerValue::Option(id)) = answer.map(|it| &it.value) {
-            Some(id)
-        } else {
-            None
-        };
+        let option = answer.and_then(|it| it.value.option());
         Some(Self {
             name: labels::lane_name(workspace, review, lane.member),
             author: labels::respondent_name(workspace, review, lane.member, answer),

@@ -121,11 +121,10 @@ impl DeviceAgreement {
         let is_behind = sync.peers.values().any(|it| it.has_more);
         let silence = Silence { workspace, sync, now };
         let last_synced = silence.out_of_touch_since();
-        let mut members: Vec<&Member> = workspace.members.values().collect();
-        members.retain(|it| it.removed.is_none() && !it.guest);
-        members.sort_by_key(|it| it.seniority);
         let mut devices = Vec::new();
-        for member in members {
+        for member in
+            workspace.members_by_seniority().filter(|it| it.removed.is_none() && !it.guest)
+        {
             // Their last report proves little if newer ones may not be arriving.
             let is_in_doubt = last_synced.is_some()
                 || folder::may_miss_news(sync)

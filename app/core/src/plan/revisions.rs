@@ -1,5 +1,6 @@
 //! What a facilitator has taken back since the last signature. A signed finding can't vanish.
 
+use itertools::Itertools as _;
 use muster_base::{ids::Name, time::Date};
 use muster_model::{
     content::finding::FindingState,
@@ -77,7 +78,5 @@ pub(super) fn compare_with_signed(
             title: words.title,
         })
     });
-    let mut withdrawn: Vec<_> = withdrawn.collect();
-    withdrawn.sort_by_key(|it| (std::cmp::Reverse(it.severity), it.number));
-    withdrawn
+    withdrawn.sorted_by_key(|it| (std::cmp::Reverse(it.severity), it.number)).collect()
 }

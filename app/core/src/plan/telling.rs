@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools as _;
 use muster_base::{
     ids::{MemberId, ReviewId},
     time::Timestamp,
@@ -23,11 +24,8 @@ pub fn has_final_result(review: &Review) -> bool {
 /// Returns the open actions and routines of `plan`, by due date.
 pub fn open_work<'a>(workspace: &'a Workspace, plan: &PlanView) -> Vec<&'a Action> {
     let ids = plan.actions().map(|it| it.id).chain(plan.routines.iter().map(|it| it.id));
-    let mut actions: Vec<&Action> =
-        ids.filter_map(|it| workspace.action(plan.assessment, it).ok()).collect();
-    actions.retain(|it| !it.is_closed());
-    actions.sort_by_key(|it| (it.due.is_none(), it.due));
-    actions
+    let actions = ids.filter_map(|it| workspace.action(plan.assessment, it).ok());
+    actions.filter(|it| !it.is_closed()).sorted_by_key(|it| (it.due.is_none(), it.due)).collect()
 }
 
 /// Returns the members who answered in `review` or own open work, except the user. It is empty

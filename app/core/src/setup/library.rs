@@ -15,6 +15,7 @@ use std::{
     sync::Arc,
 };
 
+use itertools::Itertools as _;
 use muster_formats::{SourceFile, questions::export, read_crosswalks};
 use muster_model::series::crosswalk::Crosswalk;
 use muster_scoring::framework::Framework;
@@ -168,10 +169,7 @@ fn read_matching(roots: &[PathBuf], is_wanted: impl Fn(&str) -> bool) -> Framewo
 fn files_in(roots: &[PathBuf], extension: &str) -> Vec<PathBuf> {
     let folders = roots.iter().filter_map(|it| fs::read_dir(library_folder(it)).ok());
     let paths = folders.flatten().filter_map(|it| Some(it.ok()?.path()));
-    let mut paths: Vec<PathBuf> =
-        paths.filter(|path| path.extension().is_some_and(|it| it == extension)).collect();
-    paths.sort();
-    paths
+    paths.filter(|path| path.extension().is_some_and(|it| it == extension)).sorted().collect()
 }
 
 /// Returns the content of the file at `path`, unless it is too large.

@@ -32,10 +32,9 @@ impl LeftBehind {
         if !workspace.is_facilitating() {
             return Self::default();
         }
-        let mut members: Vec<&Member> = workspace.members.values().collect();
+        let mut members: Vec<&Member> = workspace.members_by_seniority().collect();
         members.retain(|it| it.removed.is_none() && workspace.me != Some(it.id));
         members.retain(|it| is_left_behind(synced, relay_move, it, now));
-        members.sort_by_key(|it| it.seniority);
         let is_earlier = |it: &Invite| relay_move.earlier_invites.contains(&it.id);
         let mut invited = Vec::new();
         for invite in workspace.invites.values().filter(|it| is_earlier(it) && now < it.expires) {

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use itertools::Itertools as _;
 use muster_base::{
     ids::MemberId,
     time::{DAY_MS, Timestamp},
@@ -141,8 +142,7 @@ impl<'a> Silence<'a> {
         };
         let day = format_day_of(*since);
         let members = silent.keys().filter_map(|it| self.workspace.members.get(it));
-        let mut names: Vec<&str> = members.map(|it| it.name.as_str()).collect();
-        names.sort_unstable();
+        let names: Vec<&str> = members.map(|it| it.name.as_str()).sorted().collect();
         let remedy = match self.earlier_owner().filter(|it| silent.contains_key(&it.id)) {
             Some(owner) => format!("{}.", tr!("succession-still-owner", name = &owner.name)),
             None if folder::shared_folder(self.sync).is_some() => {
@@ -165,9 +165,7 @@ impl<'a> Silence<'a> {
             .values()
             .filter(|it| !it.revoked && it.joined.is_empty() && it.expires > self.now);
         let own = unused.filter(|it| Some(it.by) == self.workspace.me && !it.dimensions.is_empty());
-        let mut names: Vec<&str> = own.map(|it| it.name.as_str()).collect();
-        names.sort_unstable();
-        names.dedup();
+        let mut names: Vec<&str> = own.map(|it| it.name.as_str()).sorted().dedup().collect();
         // Someone who was invited twice uses only one of the invitations.
         names.retain(|name| {
             self.workspace.invites.values().all(|it| it.name != *name || it.joined.is_empty())

@@ -45,12 +45,11 @@ pub fn describe_needed_update(synced: &SyncedWorkspace) -> Option<Advice> {
             OtherFormat::Newer => describe_update(&[&joining.inviter], OtherFormat::Newer),
         });
     }
-    let mut colleagues: Vec<&Member> = workspace.members.values().collect();
+    let mut colleagues: Vec<&Member> = workspace.members_by_seniority().collect();
     colleagues.retain(|it| it.removed.is_none() && !it.guest && workspace.me != Some(it.id));
     if !workspace.is_facilitating() {
         colleagues.retain(|it| is_facilitator(it));
     }
-    colleagues.sort_by_key(|it| it.seniority);
     let names_with = |format| -> Vec<&str> {
         let found = colleagues.iter().filter(|it| format_of_member(sync, it) == Some(format));
         found.map(|it| it.name.as_str()).collect()

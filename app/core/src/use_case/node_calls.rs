@@ -67,7 +67,8 @@ node_calls! {
     NoteHandouts { workspace: WorkspaceId, handouts: Handouts } = NodeHandle::note_handouts => ();
     AnswerRequestFile { bytes: Vec<u8>, decision: JoinDecision } = NodeHandle::answer_request_file => JoinFile;
 
-    RemoveFolder { workspace: WorkspaceId, path: PathBuf } = NodeHandle::remove_folder => bool;
+    RemoveFolder { workspace: WorkspaceId, path: PathBuf, successor: Option<PathBuf> }
+        = NodeHandle::leave_folder => bool;
     TurnFolderOff { workspace: WorkspaceId } = NodeHandle::turn_folder_off => ();
     DeclineTeamFolder { workspace: WorkspaceId } = NodeHandle::decline_team_folder => ();
     SetDirectSync { workspace: WorkspaceId, direct: DirectSync } = NodeHandle::set_direct_sync => ();

@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools as _;
 use muster_base::ids::{Name, NodeId};
 use muster_scoring::framework::{Node, NodeStatus, parse::tree::LocatedValue};
 
@@ -100,10 +101,8 @@ fn arrange_dimensions(nodes: Vec<Node>, builder: &mut PackBuilder) -> Vec<Node> 
     let (mut dimensions, others): (Vec<Node>, Vec<Node>) =
         nodes.into_iter().partition(has_requirement);
     if !others.is_empty() {
-        let ids: Vec<&str> = others.iter().map(|it| it.id.as_str()).collect();
-        builder
-            .notes
-            .add_note("", format!("without requirements, and left out: {}", ids.join(", ")));
+        let ids = others.iter().map(|it| &it.id).join(", ");
+        builder.notes.add_note("", format!("without requirements, and left out: {ids}"));
     }
     sort_numbered(&mut dimensions);
     dimensions

@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools as _;
 use muster_base::ids::NodeId;
 use muster_model::series::crosswalk::normalize_reference;
 use muster_scoring::framework::{
@@ -110,14 +111,8 @@ pub fn attach_wording(
 
 /// Joins copyright or licence lines, without repetitions.
 fn join_rights(own: &str, more: &[&str]) -> String {
-    let mut lines: Vec<&str> = Vec::new();
-    for line in std::iter::once(&own).chain(more) {
-        let line = line.trim();
-        if !line.is_empty() && !lines.contains(&line) {
-            lines.push(line);
-        }
-    }
-    lines.join("; ")
+    let lines = std::iter::once(&own).chain(more).map(|it| it.trim());
+    lines.filter(|it| !it.is_empty()).unique().join("; ")
 }
 
 /// Adds the official wording of one node.

@@ -1,5 +1,6 @@
 //! Sentences about received responses, for the window and the command line.
 
+use itertools::Itertools as _;
 use muster_core::text::{i18n::tr, labels, refusal};
 use muster_model::{
     rights::refusal::Refusal,
@@ -51,11 +52,8 @@ pub fn outdated(preview: &PreviewedResponse) -> Option<String> {
         n if preview.response.context.predates_review => Some(tr!("reply-n-before-review", n = n)),
         n => Some(tr!("ask-outdated", n = n)),
     };
-    let parts: Vec<String> = older
-        .into_iter()
-        .chain((unasked > 0).then(|| tr!("reply-n-unasked", n = unasked)))
-        .collect();
-    (!parts.is_empty()).then(|| parts.join(", "))
+    let unasked = (unasked > 0).then(|| tr!("reply-n-unasked", n = unasked));
+    Some(older.into_iter().chain(unasked).join(", ")).filter(|it| !it.is_empty())
 }
 
 /// Names the person whom a response is from or about. Until that is known, its address or file
@@ -243,8 +241,7 @@ pub fn file_problem(problem: &FileProblem) -> String {
         FileProblemReason::OutlookMail => tr!("ask-file-outlook", name = name),
         FileProblemReason::NoFramework => tr!("ask-file-framework", name = name),
         FileProblemReason::Sheet(problems) => {
-            let why: Vec<String> = problems.iter().take(3).map(ToString::to_string).collect();
-            tr!("ask-file-sheet", name = name, why = why.join("; "))
+            tr!("ask-file-sheet", name = name, why = problems.iter().take(3).join("; "))
         }
     }
 }

@@ -4,6 +4,7 @@
 //! which they were asked. Names prove nothing, whether in the header, in the content or in the name
 //! of the file. In every other case the user has to say whose answers these are.
 
+use itertools::Itertools as _;
 use muster_base::ids::{MemberId, ReviewId};
 use muster_sync::format::request_book::{RequestBook, SentRequest};
 
@@ -113,9 +114,7 @@ pub(crate) fn list_candidates(
     let has_address =
         |it: &&SentRequest| !address.is_empty() && it.address.eq_ignore_ascii_case(address);
     let requests = book.requests().iter().rfind(has_address).into_iter().chain(request);
-    let mut members: Vec<MemberId> = requests.filter_map(|it| it.member).collect();
-    members.dedup();
-    members
+    requests.filter_map(|it| it.member).dedup().collect()
 }
 
 /// Returns whether `text` has the form of an e-mail address: no spaces, and one `@` with text on

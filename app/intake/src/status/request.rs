@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use itertools::Itertools as _;
 use muster_base::{
     ids::{EnvelopeId, MemberId, ReviewId},
     time::Date,
@@ -66,11 +67,9 @@ pub fn owners_to_ask(
 fn open_actions<'a>(workspace: &'a Workspace, review: &Review, today: Date) -> Vec<&'a Action> {
     let plan = PlanView::new(workspace, review, today);
     let ids = plan.actions().map(|it| it.id).chain(plan.due_routines().map(|it| it.id));
-    let mut actions: Vec<&Action> =
-        ids.filter_map(|it| find_action(workspace, review.id, it)).collect();
-    actions.retain(|it| !it.is_closed());
-    actions.sort_by_key(|it| (it.due.is_none(), it.due, &it.title));
-    actions
+    let actions = ids.filter_map(|it| find_action(workspace, review.id, it));
+    let open = actions.filter(|it| !it.is_closed());
+    open.sorted_by_key(|it| (it.due.is_none(), it.due, &it.title)).collect()
 }
 
 /// Counts an owner's actions: “3 open, 1 overdue”.

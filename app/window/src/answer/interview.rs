@@ -17,7 +17,7 @@ use super::{
     keys::{self, KeyAction},
 };
 use crate::{
-    command::{Effect, KeyShortcut, ShortcutKey, WindowCommand},
+    command::{Effect, KeyShortcut, WindowCommand},
     page::{
         PageContext, ShownReview,
         keys::{digit_of_key, drop_printed_text},
@@ -136,8 +136,7 @@ pub(super) fn describe_keys(kind: &QuestionKind) -> String {
     let Some(last) = (1..=9_usize).rfind(|it| kind.level_of_digit(*it).is_some()) else {
         return next;
     };
-    let first =
-        if kind.level_of_digit(0).is_some() { ShortcutKey::Num0 } else { ShortcutKey::Num1 };
+    let first = if kind.level_of_digit(0).is_some() { Key::Num0 } else { Key::Num1 };
     format!(
         "{} · {next}",
         tr!("notes-key-level", first = KeyShortcut::ctrl(first).text(), last = last)

@@ -166,13 +166,12 @@ impl App {
             WindowCommand::Light => self.set_appearance(Appearance::Light, now),
             WindowCommand::Dark => self.set_appearance(Appearance::Dark, now),
             WindowCommand::Contrast => {
-                let contrast = &mut self.state.settings.contrast;
-                *contrast = match contrast {
+                let contrast = match self.state.settings.contrast {
                     Contrast::High => Contrast::Normal,
                     Contrast::Normal => Contrast::High,
                 };
                 self.state.overlay = Overlay::None;
-                self.save_settings(now);
+                self.change_setting(SettingChange::Contrast(contrast), now);
             }
             WindowCommand::ImportReview => self.request_import(ctx),
             WindowCommand::Verify => self.verify(),
@@ -222,8 +221,7 @@ impl App {
     }
 
     fn set_appearance(&mut self, appearance: Appearance, now: f64) {
-        self.state.settings.appearance = appearance;
         self.state.overlay = Overlay::None;
-        self.save_settings(now);
+        self.change_setting(SettingChange::Appearance(appearance), now);
     }
 }

@@ -1,10 +1,10 @@
 //! Turns pressed keyboard shortcuts into effects.
 
-use egui::{Event, Modifiers, os::OperatingSystem};
+use egui::{Event, Key, Modifiers, os::OperatingSystem};
 use muster_sync::node::state::NodeState;
 
 use crate::{
-    command::{Effect, Effects, KeyShortcut, ShortcutKey, WindowCommand},
+    command::{Effect, Effects, KeyShortcut, WindowCommand},
     state::{Overlay, WindowState},
     widgets::{dialog, focus},
 };
@@ -32,7 +32,7 @@ pub(super) fn handle_keys(
     for command in WindowCommand::all() {
         let Some(keys) = command.label().keys else { continue };
         // Shortcuts that print a character belong to the text field.
-        let prints = keys.key == ShortcutKey::Questionmark || (keys.alt && is_mac);
+        let prints = keys.key == Key::Questionmark || (keys.alt && is_mac);
         let edits_text = prints || matches!(command, WindowCommand::Undo | WindowCommand::Redo);
         if overridden == Some(command)
             || (is_in_field && edits_text)
@@ -41,8 +41,8 @@ pub(super) fn handle_keys(
             continue;
         }
         // Windows redoes with Ctrl+Y, and a Mac closes a window with Command+W.
-        let redo = (command == WindowCommand::Redo).then_some(ShortcutKey::Y);
-        let close = (command == WindowCommand::Quit && is_mac).then_some(ShortcutKey::W);
+        let redo = (command == WindowCommand::Redo).then_some(Key::Y);
+        let close = (command == WindowCommand::Quit && is_mac).then_some(Key::W);
         let all_keys = redo.or(close).map(KeyShortcut::ctrl).into_iter().chain([keys]);
         let presses: usize = all_keys.map(|it| count_presses(ctx, it)).sum();
         if presses == 0 {
@@ -74,7 +74,7 @@ pub(super) fn handle_keys(
 
 /// Returns whether `event` is Ctrl+Enter.
 fn is_submit(event: &Event) -> bool {
-    matches!(event, Event::Key { key: egui::Key::Enter, pressed: true, modifiers, .. }
+    matches!(event, Event::Key { key: Key::Enter, pressed: true, modifiers, .. }
         if modifiers.command)
 }
 
@@ -94,17 +94,15 @@ fn is_shortcut(event: &Event, keys: KeyShortcut) -> bool {
     };
     // A key that is held down keeps enlarging text, but doesn't open and close the palette again
     // and again.
-    if *repeat && !matches!(keys.key, ShortcutKey::Plus | ShortcutKey::Minus) {
+    if *repeat && !matches!(keys.key, Key::Plus | Key::Minus) {
         return false;
     }
-    let wanted = egui_key(keys.key);
-    let is_physical_match = keys.alt && *physical_key == Some(wanted);
-    let is_logical_match = *key == wanted
-        || (keys.key == ShortcutKey::Plus && *key == egui::Key::Equals)
-        || (keys.key == ShortcutKey::Questionmark && *key == egui::Key::Slash && modifiers.shift);
+    let is_physical_match = keys.alt && *physical_key == Some(keys.key);
+    let is_logical_match = *key == keys.key
+        || (keys.key == Key::Plus && *key == Key::Equals)
+        || (keys.key == Key::Questionmark && *key == Key::Slash && modifiers.shift);
     // On some keyboards these symbols need Shift.
-    let is_symbol =
-        matches!(keys.key, ShortcutKey::Plus | ShortcutKey::Minus | ShortcutKey::Questionmark);
+    let is_symbol = matches!(keys.key, Key::Plus | Key::Minus | Key::Questionmark);
     let expected = Modifiers {
         alt: keys.alt,
         ctrl: modifiers.ctrl,
@@ -113,30 +111,4 @@ fn is_shortcut(event: &Event, keys: KeyShortcut) -> bool {
         command: keys.ctrl,
     };
     (is_physical_match || is_logical_match) && *modifiers == expected
-}
-
-fn egui_key(key: ShortcutKey) -> egui::Key {
-    match key {
-        ShortcutKey::F => egui::Key::F,
-        ShortcutKey::K => egui::Key::K,
-        ShortcutKey::O => egui::Key::O,
-        ShortcutKey::Q => egui::Key::Q,
-        ShortcutKey::W => egui::Key::W,
-        ShortcutKey::Y => egui::Key::Y,
-        ShortcutKey::Z => egui::Key::Z,
-        ShortcutKey::Enter => egui::Key::Enter,
-        ShortcutKey::F4 => egui::Key::F4,
-        ShortcutKey::F5 => egui::Key::F5,
-        ShortcutKey::Plus => egui::Key::Plus,
-        ShortcutKey::Minus => egui::Key::Minus,
-        ShortcutKey::Questionmark => egui::Key::Questionmark,
-        ShortcutKey::Comma => egui::Key::Comma,
-        ShortcutKey::Num0 => egui::Key::Num0,
-        ShortcutKey::Num1 => egui::Key::Num1,
-        ShortcutKey::Num2 => egui::Key::Num2,
-        ShortcutKey::Num3 => egui::Key::Num3,
-        ShortcutKey::Num4 => egui::Key::Num4,
-        ShortcutKey::Num5 => egui::Key::Num5,
-        ShortcutKey::Num9 => egui::Key::Num9,
-    }
 }

@@ -256,9 +256,8 @@ impl MemberDialog {
         }
         if matches!(self.action, MemberAction::MakeOwner(_))
             && cx.workspace().is_some_and(|it| it.has_interview_notes_for(Role::Owner))
-            && let Some(is_on) = field::tick(ui, tr!("succession-erase-notes"), self.erases_notes)
         {
-            self.erases_notes = is_on;
+            field::bare_tick(ui, &mut self.erases_notes, tr!("succession-erase-notes"));
         }
         if let MemberAction::ChangeRole(member) = self.action {
             for role in ROLES {

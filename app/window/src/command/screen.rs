@@ -3,10 +3,11 @@
 //! A [`Screen`] is the id of a page. It is defined in `muster_core`, because texts outside the
 //! window name pages too.
 
+use egui::Key;
 use muster_core::{navigation::screen::Screen, text::i18n::tr};
 use muster_sync::node::state::NodeState;
 
-use super::{KeyShortcut, ShortcutKey};
+use super::KeyShortcut;
 use crate::{
     state::WindowState,
     theme::icon::{self, Icon},
@@ -32,13 +33,13 @@ pub fn icon(screen: Screen) -> Icon {
 /// Returns the keyboard shortcut of the page. With Alt, digits follow the order of the sidebar.
 pub fn keys(screen: Screen) -> Option<KeyShortcut> {
     let key = match screen {
-        Screen::Collect => ShortcutKey::Num1,
-        Screen::Discuss => ShortcutKey::Num2,
-        Screen::Result => ShortcutKey::Num3,
-        Screen::Plan => ShortcutKey::Num4,
-        Screen::Answer => ShortcutKey::Num5,
-        Screen::Home => ShortcutKey::Num9,
-        Screen::Settings => return Some(KeyShortcut::ctrl(ShortcutKey::Comma)),
+        Screen::Collect => Key::Num1,
+        Screen::Discuss => Key::Num2,
+        Screen::Result => Key::Num3,
+        Screen::Plan => Key::Num4,
+        Screen::Answer => Key::Num5,
+        Screen::Home => Key::Num9,
+        Screen::Settings => return Some(KeyShortcut::ctrl(Key::Comma)),
         Screen::Welcome | Screen::Join | Screen::NewReview | Screen::Conflicts => return None,
     };
     Some(KeyShortcut::alt(key))

@@ -5,6 +5,7 @@
 //! after a change of role.
 
 use egui::Ui;
+use itertools::Itertools as _;
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::{
     collect::late,
@@ -51,9 +52,8 @@ impl AnswerCheck {
     /// Collects the notes about every lane of `review`.
     pub fn new(workspace: &Workspace, review: &Review) -> Self {
         let mut check = Self::default();
-        let mut lanes: Vec<&LaneView> = review.lanes.values().collect();
-        lanes.sort_by_key(|it| (Some(it.member) != workspace.me, it.member));
-        for lane in lanes {
+        let lanes = review.lanes.values();
+        for lane in lanes.sorted_by_key(|it| (Some(it.member) != workspace.me, it.member)) {
             let is_own = Some(lane.member) == workspace.me;
             let name = labels::member_label(workspace, lane.member).name;
             match lane.alarm {
@@ -129,9 +129,8 @@ pub fn lost_changes(workspace: &Workspace) -> Vec<LostChanges> {
                 },
             )
         };
-        let names: Vec<String> = expired.questions.iter().take(MAX_NAMED).map(name).collect();
-        let others = expired.questions.len().saturating_sub(names.len());
-        let names = names.join(", ");
+        let names = expired.questions.iter().take(MAX_NAMED).map(name).join(", ");
+        let others = expired.questions.len().saturating_sub(MAX_NAMED);
         let reason = tr!("overview-lost-means");
         let sentence = match (names.as_str(), others) {
             ("", _) => reason.to_owned(),

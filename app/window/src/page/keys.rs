@@ -17,19 +17,8 @@ pub fn are_enabled(ctx: &Context, state: &WindowState) -> bool {
 /// Returns the digit of a key. The physical key takes precedence, because layouts such as AZERTY
 /// print other characters on the digit keys.
 pub fn digit_of_key(key: Key, physical: Option<Key>) -> Option<usize> {
-    let digits = [
-        Key::Num0,
-        Key::Num1,
-        Key::Num2,
-        Key::Num3,
-        Key::Num4,
-        Key::Num5,
-        Key::Num6,
-        Key::Num7,
-        Key::Num8,
-        Key::Num9,
-    ];
-    let digit = |key: Key| digits.iter().position(|it| *it == key);
+    // The name of a digit key is its digit, and no other name is a number.
+    let digit = |key: Key| key.name().parse().ok();
     physical.and_then(digit).or_else(|| digit(key))
 }
 

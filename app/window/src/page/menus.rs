@@ -4,12 +4,13 @@
 use std::cmp::Reverse;
 
 use egui::{Popup, Response, ScrollArea, TextWrapMode, Ui};
+use itertools::Itertools as _;
 use muster_core::{
     navigation::{content, screen::Screen},
     plan::sites::site_name,
     text::i18n::tr,
 };
-use muster_model::{control::op::RenameTarget, rights::Permission, snapshot::Review};
+use muster_model::{control::op::RenameTarget, rights::Permission};
 
 use crate::{
     command::{Effect, WindowCommand},
@@ -28,10 +29,9 @@ const MAX_WORKSPACES: usize = 8;
 pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
     let Some(workspace) = cx.workspace() else { return };
     show_menu(button, |ui| {
-        let mut listed: Vec<_> =
-            cx.node_state.workspaces.values().map(|it| &it.workspace).collect();
-        listed.sort_by_key(|it| (it.id != workspace.id, &it.name));
-        for other in listed.into_iter().take(MAX_WORKSPACES) {
+        let all = cx.node_state.workspaces.values().map(|it| &it.workspace);
+        for other in all.sorted_by_key(|it| (it.id != workspace.id, &it.name)).take(MAX_WORKSPACES)
+        {
             let is_shown = other.id == workspace.id;
             if picker::list_entry(ui, is_shown, &other.name).clicked() && !is_shown {
                 cx.push_effect(Effect::Open(other.id));
@@ -70,10 +70,8 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
 pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
     let (Some(workspace), Some(shown)) = (cx.workspace(), cx.review()) else { return };
     show_menu(button, |ui| {
-        let mut reviews: Vec<&Review> = workspace.reviews.values().map(AsRef::as_ref).collect();
-        reviews.sort_by_key(|it| Reverse(it.ordinal));
         let has_several_series = workspace.latest_assessments().len() > 1;
-        for review in reviews {
+        for review in workspace.reviews.values().sorted_by_key(|it| Reverse(it.ordinal)) {
             let mut title = workspace.distinct_title(review);
             if review.is_imported() {
                 title = tr!("tables-imported", title = title);

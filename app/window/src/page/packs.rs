@@ -5,6 +5,7 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use itertools::Itertools as _;
 use muster_core::{
     setup::library::{self, FrameworkLibrary},
     text::i18n,
@@ -81,12 +82,7 @@ impl FrameworkPacks {
 
     /// Returns the frameworks that are part of Muster, then the imported ones, each once.
     pub fn all(&self) -> Vec<Arc<Framework>> {
-        let mut all = self.shipped.clone();
-        for imported in &self.library.frameworks {
-            if !all.iter().any(|it| it.hash() == imported.hash()) {
-                all.push(Arc::clone(imported));
-            }
-        }
-        all
+        let all = self.shipped.iter().chain(&self.library.frameworks);
+        all.unique_by(|it| it.hash()).cloned().collect()
     }
 }

@@ -1,6 +1,7 @@
 //! The remedies for mistakes in a review, as the menu, the palette and the pages offer them.
 
 use egui::Ui;
+use itertools::Itertools as _;
 use muster_base::ids::ReviewId;
 use muster_core::text::i18n::tr;
 use muster_model::{
@@ -67,9 +68,7 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
         offer(Remedy::Remove, id, tr!("correct-remove"), Permission::RemoveReview(id));
         offer(Remedy::EraseNotes, id, tr!("notes-erase-review"), Permission::EraseNotes(id));
     }
-    let mut removed: Vec<_> = workspace.removed_reviews.iter().collect();
-    removed.sort_by_key(|(_, it)| it.at);
-    for (id, review) in removed.into_iter().rev() {
+    for (id, review) in workspace.removed_reviews.iter().sorted_by_key(|(_, it)| it.at).rev() {
         let mut label = tr!("correct-restore", title = &review.title);
         if workspace.assessments.len() > 1
             && let Some(assessment) = workspace.assessments.get(&review.assessment)

@@ -98,12 +98,7 @@ impl Rows<'_, '_> {
             && !action.description.is_empty()
             && action.description != finding.next_step
         {
-            self.draw_paragraph(
-                ui,
-                &Cell::Action(action.id, TypedField::Description),
-                &action.title,
-                &action.description,
-            );
+            self.draw_description(ui, action);
         }
         self.draw_checks(ui, row);
         let actions: Vec<_> = row.actions.iter().filter_map(|it| self.action(it.id)).collect();
@@ -202,12 +197,7 @@ impl Rows<'_, '_> {
 
     pub(super) fn draw_action_details(&mut self, ui: &mut Ui, action: &PlanAction) {
         let Some(stored) = self.action(action.id) else { return };
-        self.draw_paragraph(
-            ui,
-            &Cell::Action(action.id, TypedField::Description),
-            &action.title,
-            &action.description,
-        );
+        self.draw_description(ui, action);
         self.draw_history(ui, None, &[stored]);
         self.draw_comment_field(ui, action.id, &action.title);
         if !self.may_plan {
@@ -263,6 +253,11 @@ impl Rows<'_, '_> {
                 }
             }
         });
+    }
+
+    fn draw_description(&mut self, ui: &mut Ui, action: &PlanAction) {
+        let cell = Cell::Action(action.id, TypedField::Description);
+        self.draw_paragraph(ui, &cell, &action.title, &action.description);
     }
 
     fn draw_paragraph(&mut self, ui: &mut Ui, cell: &Cell, subject: &str, value: &str) {

@@ -132,9 +132,8 @@ fn draw_agreement(ui: &mut Ui, synced: &SyncedWorkspace, agreement: &DeviceAgree
     } else {
         (colors.info, icon::CLOCK)
     };
-    let mut members: Vec<_> = synced.workspace.members.values().collect();
+    let mut members: Vec<_> = synced.workspace.members_by_seniority().collect();
     members.retain(|member| agreement.devices.iter().any(|it| it.member == member.id && it.agrees));
-    members.sort_by_key(|it| it.seniority);
     let avatars = |ui: &mut Ui| {
         for it in members.iter().take(MAX_AVATARS).rev() {
             people::avatar(ui, PersonBadge { name: &it.name, seniority: it.seniority }, 24.0);

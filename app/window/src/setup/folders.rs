@@ -291,7 +291,8 @@ fn draw_folder(
         let why_not = why_not(cx);
         let stop = Button::secondary(tr!("people-folder-remove")).name(&label);
         if stop.why_not(why_not.as_deref()).ui(ui).clicked() {
-            cx.run(RemoveFolder { workspace: workspace.id, path: status.path.clone() });
+            let path = status.path.clone();
+            cx.run(RemoveFolder { workspace: workspace.id, path, successor: None });
         }
         let label = tr!("people-folder-show-name", name = &name);
         if Button::icon_only(icon::FOLDER_OPEN, &label).ui(ui).clicked() {

@@ -1,7 +1,7 @@
 //! The dialog for an invited person's request file. If that has no answers, it offers the bundle
 //! that tells their device of the admission.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use egui::{Context, Ui};
 use muster_core::{
@@ -34,21 +34,9 @@ use crate::{
 /// Width of the dialogs.
 const WIDTH: f32 = 500.0;
 
-/// The dialog, while it is open.
-#[derive(Debug, Default)]
-pub struct JoinFileState {
-    stage: JoinFileStage,
-}
-
-impl JoinFileState {
-    pub(crate) fn is_open(&self) -> bool {
-        !matches!(self.stage, JoinFileStage::Closed)
-    }
-}
-
 /// Step of the dialog.
 #[derive(Debug, Default)]
-enum JoinFileStage {
+pub enum JoinFileStage {
     #[default]
     Closed,
     /// A request file is being read from the disk.
@@ -60,9 +48,15 @@ enum JoinFileStage {
     Finished(FinishedFile),
 }
 
+impl JoinFileStage {
+    pub(crate) fn is_open(&self) -> bool {
+        !matches!(self, Self::Closed)
+    }
+}
+
 /// Result of the node's work.
 #[derive(Debug)]
-struct FinishedFile {
+pub struct FinishedFile {
     request: Vec<u8>,
     /// The file to save. It has no content while the request still has to be accepted.
     result: Result<JoinFile, Advice>,
@@ -71,12 +65,8 @@ struct FinishedFile {
 
 /// Answers the request file at `path`.
 pub fn answer_dropped(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
-    cx.page_state.join_file.stage =
-        JoinFileStage::Opening(Task::spawn(ctx.clone(), move || Some(read_request(&path))));
-}
-
-fn read_request(path: &Path) -> Result<FileContent, String> {
-    files::read_within(path, RequestFile::MAX_WITH_REPLY)
+    let read = move || Some(files::read_within(&path, RequestFile::MAX_WITH_REPLY));
+    cx.page_state.join_file = JoinFileStage::Opening(Task::spawn(ctx.clone(), read));
 }
 
 /// Answers the request in a file with the content `bytes`.
@@ -91,7 +81,7 @@ fn answer_request(
 
 /// Draws the dialog, whatever page is shown.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
-    let next = match std::mem::take(&mut cx.page_state.join_file.stage) {
+    cx.page_state.join_file = match std::mem::take(&mut cx.page_state.join_file) {
         JoinFileStage::Closed => return,
         JoinFileStage::Opening(mut it) => match it.take() {
             None if it.is_running() => JoinFileStage::Opening(it),
@@ -102,7 +92,6 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         JoinFileStage::Working(request, task) => draw_progress(ui, cx, request, task),
         JoinFileStage::Finished(finished) => draw_finished(ui, cx, finished),
     };
-    cx.page_state.join_file.stage = next;
 }
 
 fn finish(request: Vec<u8>, result: Result<JoinFile, Advice>) -> JoinFileStage {

@@ -210,15 +210,11 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
 
 /// Draws the ticks that `failure` calls for, and those that the user has set.
 fn draw_confirmations(ui: &mut Ui, state: &mut RestoreState, failure: Option<&Advice>) {
-    if (state.allows_old_code || failure.is_some_and(is_about_old_code))
-        && let Some(is_on) = field::tick(ui, tr!("welcome-restore-old-code"), state.allows_old_code)
-    {
-        state.allows_old_code = is_on;
+    if state.allows_old_code || failure.is_some_and(is_about_old_code) {
+        field::bare_tick(ui, &mut state.allows_old_code, tr!("welcome-restore-old-code"));
     }
-    if (state.takes_over || failure.is_some_and(asks_for_owner))
-        && let Some(is_on) = field::tick(ui, tr!("succession-takes-over"), state.takes_over)
-    {
-        state.takes_over = is_on;
+    if state.takes_over || failure.is_some_and(asks_for_owner) {
+        field::bare_tick(ui, &mut state.takes_over, tr!("succession-takes-over"));
     }
 }
 

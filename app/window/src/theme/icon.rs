@@ -74,9 +74,6 @@ pub const CIRCLE_DOT: Icon = Icon('\u{e345}');
 /// `circle-help`.
 pub const CIRCLE_HELP: Icon = Icon('\u{e082}');
 
-/// `circle-slash`.
-pub const CIRCLE_SLASH: Icon = Icon('\u{e402}');
-
 /// `circle-user`.
 pub const CIRCLE_USER: Icon = Icon('\u{e461}');
 

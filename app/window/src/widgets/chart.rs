@@ -98,15 +98,9 @@ impl ChartPainter<'_> {
 
     /// Returns the label of the group under the pointer.
     fn label_at<'a>(&self, marks: &'a [ChartMark], pointer: Pos2) -> Option<&'a str> {
-        marks.iter().rev().find_map(|it| match it {
-            ChartMark::Group { label, marks } if !label.is_empty() => {
-                self.covers(marks, pointer).then_some(label.as_str())
-            }
-            ChartMark::Group { .. }
-            | ChartMark::Line { .. }
-            | ChartMark::Rect { .. }
-            | ChartMark::Circle { .. }
-            | ChartMark::Text { .. } => None,
+        marks.iter().rev().find_map(|it| {
+            let ChartMark::Group { label, marks } = it else { return None };
+            (!label.is_empty() && self.covers(marks, pointer)).then_some(label.as_str())
         })
     }
 

@@ -1,6 +1,7 @@
 //! The command palette: a search field with a list of commands and other results.
 
 use egui::{Key, Modifiers, Response, Role, ScrollArea, Sense, TextStyle, Ui, Vec2, WidgetInfo};
+use itertools::Itertools as _;
 use muster_core::text::i18n::tr;
 
 use super::{ToggleState, dialog, field, paint, text};
@@ -132,17 +133,10 @@ fn draw_entry(ui: &mut Ui, entry: &PaletteEntry<'_>, selected: ToggleState) -> R
 pub fn search(query: &str, entries: &[PaletteEntry<'_>]) -> Vec<usize> {
     let words: Vec<String> = query.split_whitespace().map(str::to_lowercase).collect();
     let letters: Vec<char> = words.iter().flat_map(|it| it.chars()).collect();
-    let mut found: Vec<(MatchRank, usize)> = entries
-        .iter()
-        .enumerate()
-        .filter_map(|(index, it)| Some((rank_entry(&words, &letters, it)?, index)))
-        .collect();
-    found.sort_unstable();
-    found
-        .into_iter()
-        .map(|(_, index)| index)
-        .take(if words.is_empty() { usize::MAX } else { MAX_LISTED })
-        .collect()
+    let ranks = entries.iter().map(|it| rank_entry(&words, &letters, it));
+    let found = ranks.enumerate().filter_map(|(index, rank)| Some((rank?, index))).sorted();
+    let most = if words.is_empty() { usize::MAX } else { MAX_LISTED };
+    found.map(|(_, index)| index).take(most).collect()
 }
 
 /// Rank of an entry in the results: the smallest is the best. Earlier fields count more than later

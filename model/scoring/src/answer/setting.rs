@@ -79,6 +79,16 @@ pub enum SettingKey {
 }
 
 impl SettingKey {
+    /// Returns the setting that clears the value under this key.
+    pub fn into_cleared(self) -> Setting {
+        match self {
+            Self::Target(node) => Setting::Target { node, target_level: None },
+            Self::Baselines => Setting::Baselines(BTreeSet::new()),
+            Self::Fact(id) => Setting::Fact { id, number: None },
+            Self::Judgement(key) => Setting::Judgement { key, value: None },
+        }
+    }
+
     /// Returns whether a setting also applies to later reviews.
     pub fn is_inherited(&self) -> bool {
         match self {
@@ -276,12 +286,7 @@ impl ReviewSettings {
 
     /// Returns the setting that restores the current value of `key` after it was changed.
     pub fn restoring_setting(&self, key: &SettingKey) -> Setting {
-        self.current_setting(key).unwrap_or_else(|| match key {
-            SettingKey::Target(node) => Setting::Target { node: node.clone(), target_level: None },
-            SettingKey::Baselines => Setting::Baselines(BTreeSet::new()),
-            SettingKey::Fact(id) => Setting::Fact { id: id.clone(), number: None },
-            SettingKey::Judgement(key) => Setting::Judgement { key: key.clone(), value: None },
-        })
+        self.current_setting(key).unwrap_or_else(|| key.clone().into_cleared())
     }
 
     /// Returns the current value of `key` as a setting; `None` if it was never set.

@@ -12,6 +12,7 @@ use std::{
     fmt,
 };
 
+use itertools::Itertools as _;
 use muster_base::{
     ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
     money::{Currency, Money},
@@ -612,9 +613,7 @@ impl ActionPlan {
 
     /// Returns all actions but routines, in the order in which they were added.
     pub fn actions_as_added(&self) -> Vec<&Action> {
-        let mut actions: Vec<&Action> = self.work().collect();
-        actions.sort_by_cached_key(|it| it.order_as_added());
-        actions
+        self.work().sorted_by_cached_key(|it| it.order_as_added()).collect()
     }
 
     /// Counts the actions that are new or different since `before`.

@@ -9,6 +9,7 @@ use std::{
     sync::Arc,
 };
 
+use itertools::Itertools as _;
 use muster_base::{
     encoding::to_json,
     ids::{EditId, NodeId},
@@ -44,9 +45,7 @@ impl AnswerFreeText {
     fn versions(&self, question: &NodeId, field: AnswerField) -> Vec<&Text> {
         let subject = Subject::Answer(question.clone(), field);
         let found = self.streams.iter().flat_map(|it| versions_of(it, &subject));
-        let mut found: Vec<&Text> = found.map(AsRef::as_ref).collect();
-        found.sort_by_key(|it| it.order());
-        found
+        found.map(AsRef::as_ref).sorted_by_key(|it: &&Text| it.order()).collect()
     }
 
     /// Returns the current versions of a field, the latest first. Texts whose level fails `fits`
@@ -241,11 +240,8 @@ impl AnswerFreeText {
             let fits = |edit| state.is_some_and(|it| is_up_to(edit, it.now.change));
             // There is no conflict to resolve without a level, so concurrent versions are all kept.
             let current = self.current(question, AnswerField::Note, &fits);
-            let mut parts: Vec<&str> =
-                current.iter().rev().map(|it| it.content.text.as_str()).collect();
-            parts.retain(|it| !it.is_empty());
-            parts.dedup();
-            notes.insert(question.clone(), parts.join("\n\n"));
+            let parts = current.iter().rev().map(|it| it.content.text.as_str());
+            notes.insert(question.clone(), parts.filter(|it| !it.is_empty()).dedup().join("\n\n"));
         }
         notes.retain(|_, it| !it.is_empty());
         notes
@@ -396,11 +392,8 @@ fn written_as(version: AnswerVersion, note: &Text) -> AnswerVersion {
 
 /// Returns the edits that wrote the concurrent levels of `state`, sorted.
 fn level_edits(state: &AnswerState) -> Vec<EditId> {
-    let mut edits: Vec<EditId> =
-        state.conflicting_values.iter().chain([&state.now]).map(|it| it.change).collect();
-    edits.sort_unstable();
-    edits.dedup();
-    edits
+    let versions = state.conflicting_values.iter().chain([&state.now]);
+    versions.map(|it| it.change).sorted().dedup().collect()
 }
 
 /// Returns whether `edit` is `last`, or has an earlier logical time. An edit's id begins with that

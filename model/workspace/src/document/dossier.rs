@@ -143,42 +143,18 @@ impl Dossier<'_> {
         if !edit.texts.is_empty() {
             return false;
         }
-        edit.entries.iter().all(|(key, text)| match DossierKey::parse(key) {
-            Some(DossierKey::Action(_, field)) => {
-                let status =
-                    read_status_report(text).filter(|_| field == ActionField::Status.name());
-                status.is_some_and(|it| !matches!(it, ActionState::Dropped(_)))
-            }
-            Some(
-                DossierKey::Agreed(..)
-                | DossierKey::Setting(..)
-                | DossierKey::Requests(..)
-                | DossierKey::Field(..)
-                | DossierKey::FollowUp(_)
-                | DossierKey::Result(_)
-                | DossierKey::Copy(_)
-                | DossierKey::CopyPart(..)
-                | DossierKey::Ratings(..)
-                | DossierKey::Retrospect(_),
-            )
-            | None => false,
+        edit.entries.iter().all(|(key, text)| {
+            let Some(DossierKey::Action(_, field)) = DossierKey::parse(key) else { return false };
+            let status = read_status_report(text).filter(|_| field == ActionField::Status.name());
+            status.is_some_and(|it| !matches!(it, ActionState::Dropped(_)))
         })
     }
 
     /// Returns the questions that `edit` decides.
     pub fn questions_in(edit: &DocumentEdit) -> BTreeSet<NodeId> {
-        let question = |key: &str| match DossierKey::parse(key)? {
-            DossierKey::Agreed(_, question) => Some(question),
-            DossierKey::Setting(..)
-            | DossierKey::Action(..)
-            | DossierKey::Requests(..)
-            | DossierKey::Field(..)
-            | DossierKey::FollowUp(_)
-            | DossierKey::Result(_)
-            | DossierKey::Copy(_)
-            | DossierKey::CopyPart(..)
-            | DossierKey::Ratings(..)
-            | DossierKey::Retrospect(_) => None,
+        let question = |key: &str| {
+            let DossierKey::Agreed(_, question) = DossierKey::parse(key)? else { return None };
+            Some(question)
         };
         edit.written_keys().filter_map(question).collect()
     }

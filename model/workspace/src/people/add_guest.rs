@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use itertools::Itertools as _;
 use muster_base::{
     ids::{InviteId, NodeId, ReviewId},
     names::is_same_name,
@@ -133,10 +134,7 @@ impl Workspace {
             Some(node) => return Err(Refusal::AssignedUnknown { node: node.clone() }),
             None => {}
         }
-        let mut ids = dimensions.to_vec();
-        ids.sort();
-        ids.dedup();
-        Ok(ids)
+        Ok(dimensions.iter().sorted().dedup().cloned().collect())
     }
 }
 

@@ -1,5 +1,6 @@
 //! The conflicts that the user may see, and those that stay hidden from them.
 
+use itertools::Itertools as _;
 use muster_base::ids::{MemberId, NodeId, ReviewId};
 use muster_scoring::{
     answer::{
@@ -28,11 +29,9 @@ impl Workspace {
     /// In a blind review, other members' answers are left out even if this device can decrypt them.
     /// Answers of guests are included for facilitators and owners.
     pub fn conflicts(&self) -> Vec<Conflict> {
-        let mut reviews: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
-        reviews.retain(|it| it.phase() != Phase::Finished);
-        reviews.sort_by_key(|it| std::cmp::Reverse((it.ordinal, it.id)));
-        let mut out: Vec<Conflict> =
-            reviews.into_iter().flat_map(|it| self.conflicts_in(it)).collect();
+        let open = self.reviews.values().filter(|it| it.phase() != Phase::Finished);
+        let reviews = open.sorted_by_key(|it| std::cmp::Reverse((it.ordinal, it.id)));
+        let mut out: Vec<Conflict> = reviews.flat_map(|it| self.conflicts_in(it)).collect();
         out.sort_by_key(|it| self.may(it.permission()).is_err());
         out
     }

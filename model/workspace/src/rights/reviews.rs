@@ -46,9 +46,7 @@ impl Workspace {
             let was_demoted_since = it.demoted.is_some_and(|at| at >= review.opened);
             (it.role >= Role::Facilitator || was_demoted_since) && !came_later && !had_left
         };
-        let mut readers: Vec<&Member> = self.members.values().filter(had_access).collect();
-        readers.sort_by_key(|it| it.seniority);
-        readers
+        self.members_by_seniority().filter(had_access).collect()
     }
 
     pub(super) fn check_revealable(&self, id: ReviewId) -> Result<(), Refusal> {

@@ -49,11 +49,9 @@ impl Workspace {
             let mut answers = it.answers.values().chain(it.counted.values());
             it.access == LaneAccess::Sealed || answers.any(AnswerState::is_given)
         };
-        let mut reviews: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
-        reviews.retain(|it| {
-            it.phase() != Phase::Finished && it.lanes.get(&member).is_some_and(has_answers)
-        });
-        reviews.sort_by_key(|it| it.ordinal);
-        reviews
+        let open = self.reviews_in_order().filter(|it| it.phase() != Phase::Finished);
+        open.filter(|it| it.lanes.get(&member).is_some_and(has_answers))
+            .map(AsRef::as_ref)
+            .collect()
     }
 }

@@ -17,6 +17,7 @@ use std::{
     sync::Arc,
 };
 
+use itertools::Itertools as _;
 use muster_base::{
     ids::{ActionId, AssessmentId, CheckId, MemberId, Name, NodeId, OptionId},
     time::Date,
@@ -458,10 +459,8 @@ impl FindingList<'_> {
 
     /// Returns the actions of `finding`, in the order in which they were added.
     pub fn actions_of(&self, finding: &ListedFinding) -> Vec<&Action> {
-        let mut actions: Vec<_> =
-            self.plan.work().filter(|it| finding.is_addressed_by(it)).collect();
-        actions.sort_by_cached_key(|it| it.order_as_added());
-        actions
+        let actions = self.plan.work().filter(|it| finding.is_addressed_by(it));
+        actions.sorted_by_cached_key(|it| it.order_as_added()).collect()
     }
 
     /// Returns the id for the suggested fix of `finding`. It is the same on every device, so that

@@ -56,8 +56,7 @@ impl Workspace {
     /// Returns the pairs of `selected` members whose names look alike, the one who joined earlier
     /// first.
     pub fn lookalikes(&self, selected: impl Fn(&Member) -> bool) -> Vec<(&Member, &Member)> {
-        let mut members: Vec<&Member> = self.members.values().filter(|it| selected(it)).collect();
-        members.sort_by_key(|it| it.seniority);
+        let members: Vec<&Member> = self.members_by_seniority().filter(|it| selected(it)).collect();
         let names: Vec<&str> = members.iter().map(|it| it.name.as_str()).collect();
         let pairs = members.iter().zip(first_lookalikes(&names)).filter_map(|(later, first)| {
             let earlier = *members.get(first)?;

@@ -2,6 +2,7 @@
 
 use std::{fmt, net::SocketAddr, str::FromStr, time::Duration};
 
+use itertools::Itertools as _;
 use muster_base::ids::DeviceId;
 
 use super::relay::{RelayError, RelayUrl};
@@ -74,9 +75,7 @@ impl fmt::Display for DeviceAddress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}@", DeviceId::from_bytes(self.endpoint))?;
         let sockets = self.sockets.iter().map(SocketAddr::to_string);
-        let locations: Vec<String> =
-            sockets.chain(self.relay.iter().map(RelayUrl::to_string)).collect();
-        f.write_str(&locations.join(","))
+        f.write_str(&sockets.chain(self.relay.iter().map(RelayUrl::to_string)).join(","))
     }
 }
 

@@ -9,6 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools as _;
 use muster_base::{
     encoding::to_postcard,
     ids::{DeviceId, EnvelopeId, FileId, KeyId, ReviewId, WorkspaceId},
@@ -70,11 +71,9 @@ impl Holdings {
     /// If `index` has only a part of a bucket that is listed as full, that part counts as missing.
     pub fn missing_envelopes(&self, index: &EnvelopeIndex) -> Vec<EnvelopeId> {
         let differing = all_buckets(index).filter(|it| !self.buckets.contains(it));
-        let mut missing: Vec<_> = differing
-            .flat_map(|(prefix, number, _)| self.unlisted(index, prefix, number))
-            .collect();
-        missing.sort_by_key(|(_, is_control)| !is_control);
-        missing.into_iter().map(|(id, _)| id).collect()
+        let missing =
+            differing.flat_map(|(prefix, number, _)| self.unlisted(index, prefix, number));
+        missing.sorted_by_key(|(_, is_control)| !is_control).map(|(id, _)| id).collect()
     }
 
     /// Returns those of [`Self::missing_envelopes`] that are in the group `prefix`.

@@ -17,6 +17,7 @@ use std::{
     time::{Duration, UNIX_EPOCH},
 };
 
+use itertools::Itertools as _;
 use muster_base::ids::WorkspaceId;
 use n0_future::{FuturesUnordered, StreamExt as _};
 use tokio::{sync::oneshot, time::Instant};
@@ -129,10 +130,8 @@ impl FolderIo {
         let found = self.run(path, LISTING_LIMIT, |path| {
             let path = std::path::absolute(path)?;
             let inner = fs::read_dir(&path)?.filter_map(|it| Some(it.ok()?.path()));
-            let mut roots: Vec<PathBuf> = inner.chain([path]).collect();
-            roots.retain(|it| file_name(it).starts_with(ROOT_PREFIX) && it.is_dir());
-            roots.sort();
-            Ok(roots)
+            let is_root = |it: &PathBuf| file_name(it).starts_with(ROOT_PREFIX) && it.is_dir();
+            Ok(inner.chain([path]).filter(is_root).sorted().collect::<Vec<_>>())
         });
         read_result(found.await).unwrap_or_default()
     }
@@ -286,12 +285,8 @@ fn find_codes(top: &Path) -> Vec<(PathBuf, RecoverySecret)> {
 /// Returns the folders in `path` in the order of their names; none if it can't be listed.
 fn subfolders(path: &Path) -> Vec<PathBuf> {
     let entries = list_entries(path).unwrap_or_default().into_iter();
-    let mut paths: Vec<_> = entries
-        .filter(|(_, metadata)| metadata.is_dir())
-        .map(|(name, _)| path.join(name))
-        .collect();
-    paths.sort();
-    paths
+    let folders = entries.filter(|(_, metadata)| metadata.is_dir());
+    folders.map(|(name, _)| path.join(name)).sorted().collect()
 }
 
 /// Creates the folder at `path`, unless it exists.

@@ -325,23 +325,9 @@ impl NodeHandle {
         .await
     }
 
-    /// Stops using the folder at `path`, which needn't exist any more. Its files stay. See
-    /// [`Self::leave_folder`] for the result.
-    ///
-    /// # Errors
-    ///
-    /// [`FolderError::NotAdded`] if the workspace doesn't use the folder.
-    pub async fn remove_folder(
-        &self,
-        workspace: WorkspaceId,
-        path: PathBuf,
-    ) -> Result<bool, CommandError> {
-        self.leave_folder(workspace, path, None).await
-    }
-
-    /// Removes the folder at `path`. If it is shared and the user is a facilitator, it first gets a
-    /// notice that names `successor`, or else the shared folder that was added last. Returns
-    /// whether that notice was written.
+    /// Stops using the folder at `path`, which needn't exist any more. Its files stay. If it is
+    /// shared and the user is a facilitator, it first gets a notice that names `successor`, or else
+    /// the shared folder that was added last. Returns whether that notice was written.
     ///
     /// # Errors
     ///

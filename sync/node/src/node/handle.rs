@@ -491,9 +491,8 @@ impl NodeHandle {
         workspace: WorkspaceId,
         invitation: InvitationTerms,
     ) -> Result<Ticket, CommandError> {
-        let ticket = self.run(move |actor| actor.make_ticket(workspace, invitation)).await?;
-        self.folder_turns.ask_for_turn(Urgency::Now);
-        Ok(ticket)
+        let tickets = self.make_tickets(workspace, Changeset::default(), vec![invitation]).await?;
+        tickets.into_iter().next().ok_or(CommandError::Stopped)
     }
 
     /// Makes a ticket for each of `invitations`, in their order. One transaction writes `changeset`
@@ -730,11 +729,10 @@ impl NodeHandle {
         &self,
         workspace: WorkspaceId,
     ) -> Result<Option<RelayCheck>, CommandError> {
-        let policy =
-            self.run(move |actor| Ok(actor.open_workspace(workspace)?.current_policy())).await?;
+        let policy = self.run_in(workspace, |open| Ok(open.current_policy())).await?;
         let Some(check) = net::check_relay(&policy).await else { return Ok(None) };
-        self.run(move |actor| {
-            actor.open_workspace(workspace)?.note_relay_check(&check);
+        self.run_in(workspace, move |open| {
+            open.note_relay_check(&check);
             Ok(Some(check))
         })
         .await
@@ -904,7 +902,10 @@ impl NodeHandle {
         &self,
         begin: impl FnOnce(&mut NodeActor, ReplySender<T>) + Send + 'static,
     ) -> Result<T, CommandError> {
-        self.request(|reply_sender| NodeRequest::Run(job(|actor| begin(actor, reply_sender)))).await
+        self.request(|reply_sender| {
+            NodeRequest::Run(Box::new(|actor| Box::pin(async move { begin(actor, reply_sender) })))
+        })
+        .await
     }
 
     /// Sends a request to the node's task, and waits for the reply.
@@ -917,9 +918,4 @@ impl NodeHandle {
         sent.map_err(|_gone| CommandError::Stopped)?;
         reply.await.map_err(|_gone| CommandError::Stopped)?
     }
-}
-
-/// Makes a job of work that never awaits.
-fn job(work: impl FnOnce(&mut NodeActor) + Send + 'static) -> Job {
-    Box::new(|actor| Box::pin(async move { work(actor) }))
 }

@@ -327,10 +327,7 @@ impl OpenWorkspace {
     }
 
     pub(super) fn check_writable(&self) -> Result<(), CommandError> {
-        match &self.read_only {
-            Some(why) => Err(CommandError::ReadOnly(why.clone())),
-            None => Ok(()),
-        }
+        self.read_only.clone().map_or(Ok(()), |why| Err(CommandError::ReadOnly(why)))
     }
 
     /// Stops writing after the disk failed. Stored data stays.

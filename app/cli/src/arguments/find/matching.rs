@@ -1,5 +1,7 @@
 //! Comparison of a name that the user gave with the names of candidates.
 
+use itertools::Itertools as _;
+
 use crate::output::failure::Failure;
 
 /// Quality of a match; the best first.
@@ -108,13 +110,9 @@ pub(super) fn pick_match<T>(
     let named: Vec<String> = candidates.iter().map(&name).collect();
     let quality_of =
         |it: &T, printed: &str| fits(it).into_iter().chain(match_printed(printed, wanted)).min();
-    let mut fitting: Vec<(MatchQuality, T)> = candidates
-        .into_iter()
-        .zip(&named)
-        .filter_map(|(it, printed)| Some((quality_of(&it, printed)?, it)))
-        .collect();
-    let best = fitting.iter().map(|(quality, _)| *quality).min();
-    fitting.retain(|(quality, _)| Some(*quality) == best);
+    let all = candidates.into_iter().zip(&named);
+    let rated = all.filter_map(|(it, printed)| Some((quality_of(&it, printed)?, it)));
+    let mut fitting = rated.min_set_by_key(|(quality, _)| *quality);
     if fitting.len() > 1 {
         let options: Vec<String> = fitting.iter().map(|(_, it)| name(it)).collect();
         let headline = format!("“{wanted}” matches several {kind}s");
@@ -133,8 +131,7 @@ pub(super) fn pick_match<T>(
 /// Joins names with commas, and shortens a long list.
 pub(super) fn list_names(names: &[String]) -> String {
     const MAX_LISTED: usize = 12;
-    let listed: Vec<&str> = names.iter().take(MAX_LISTED).map(String::as_str).collect();
     let more = names.len().saturating_sub(MAX_LISTED);
     let more = if more > 0 { format!(" and {more} more") } else { String::new() };
-    format!("{}{more}", listed.join(", "))
+    format!("{}{more}", names.iter().take(MAX_LISTED).join(", "))
 }

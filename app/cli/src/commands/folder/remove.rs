@@ -36,9 +36,9 @@ pub(super) async fn run(
     }
     let place = path.display();
     let synced = session.synced_workspace()?;
-    let is_announced = session
-        .carry_out(&RemoveFolder { workspace: synced.workspace.id, path: path.to_owned() })
-        .await?;
+    let workspace = synced.workspace.id;
+    let removal = RemoveFolder { workspace, path: path.to_owned(), successor: None };
+    let is_announced = session.carry_out(&removal).await?;
     out.line(format!("“{}” no longer uses {place}. The files in it stay", synced.workspace.name))?;
     if is_announced {
         out.line("A notice there names your other shared folder, so that colleagues can follow.")?;

@@ -69,9 +69,7 @@ pub(super) async fn run(
     let known = KnownPeople::new(&synced, Some(&book), Contact { name: String::new(), address });
     let (earlier, mut listed): (Vec<_>, Vec<_>) =
         listed.into_iter().partition(|it| known.contains(&it.contact));
-    for person in &earlier {
-        out.line(format!("{} was already added", person.contact.name))?;
-    }
+    out.lines(earlier.iter().map(|it| format!("{} was already added", it.contact.name)))?;
     if listed.is_empty() && !earlier.is_empty() {
         return Err(Failure::failed(
             tr!("collect-add-none-new"),

@@ -1,5 +1,6 @@
 //! `muster org list`.
 
+use itertools::Itertools as _;
 use muster_core::{
     plan::dates::{self, DatedItem},
     result::overview::SiteSummary,
@@ -69,25 +70,14 @@ fn table_row(view: &OrganisationView<'_>) -> Vec<String> {
     ]
 }
 
-fn own_dates(session: &CliSession) -> Vec<DatedItem> {
-    let node_state = session.node_state();
-    dates::own_dates(
-        node_state.workspaces.values().map(|it| it.workspace.as_ref()),
-        local_time::today(),
-    )
-}
-
 /// Prints a row for each organisation or site, once one of them has a rating or findings. Returns
 /// the rows.
 fn print_sites(session: &CliSession, out: &mut CliOutput) -> Result<Vec<SiteSummary>, Failure> {
     let node_state = session.node_state();
     let today = local_time::today();
-    let mut sites: Vec<_> = node_state
-        .workspaces
-        .values()
-        .flat_map(|it| SiteSummary::all(&it.workspace, today))
-        .collect();
-    sites.sort_by_cached_key(|it| it.name.to_lowercase());
+    let sites =
+        node_state.workspaces.values().flat_map(|it| SiteSummary::all(&it.workspace, today));
+    let sites: Vec<_> = sites.sorted_by_cached_key(|it| it.name.to_lowercase()).collect();
     if sites.iter().all(|it| it.findings.is_empty()) {
         return Ok(sites);
     }
@@ -110,7 +100,9 @@ fn print_sites(session: &CliSession, out: &mut CliOutput) -> Result<Vec<SiteSumm
 
 /// Prints everything that is overdue or due within a week, and returns it.
 fn print_due(session: &CliSession, out: &mut CliOutput) -> Result<Vec<DatedItem>, Failure> {
-    let mut due = own_dates(session);
+    let node_state = session.node_state();
+    let workspaces = node_state.workspaces.values().map(|it| it.workspace.as_ref());
+    let mut due = dates::own_dates(workspaces, local_time::today());
     due.retain(DatedItem::is_due);
     if !due.is_empty() {
         let mut rows = vec![["due", "what", "whose"].map(str::to_owned).into()];

@@ -61,8 +61,6 @@ fn print_signatures(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
         .iter()
         .map(|it| [&it.name, &it.text, &it.fingerprint, &it.note].map(String::clone).to_vec());
     out.table(&rows.collect::<Vec<_>>())?;
-    sign_off::describe_earlier_signatures(workspace, review)
-        .iter()
-        .try_for_each(|it| out.line(it))?;
+    out.lines(sign_off::describe_earlier_signatures(workspace, review))?;
     out.json(json!({ "headline": headline, "people": people }))
 }

@@ -4,6 +4,7 @@
 
 use std::{path::Path, sync::Arc};
 
+use itertools::Itertools as _;
 use muster_base::ids::NodeId;
 use muster_core::{
     import::{
@@ -189,11 +190,8 @@ fn choose_respondent(
         (Some(name), _) => table::find_label(import, name)?,
         (None, Some(_)) if people.iter().any(|it| it.label.is_empty()) => String::new(),
         (None, Some(name)) => table::find_label(import, name).ok().ok_or_else(|| {
-            let names: Vec<&str> = people.iter().map(|it| it.label.as_str()).collect();
-            let remedy = format!(
-                "Nothing was changed. Add --respondent NAME. Available: {}",
-                names.join(", ")
-            );
+            let names = people.iter().map(|it| &it.label).join(", ");
+            let remedy = format!("Nothing was changed. Add --respondent NAME. Available: {names}");
             Failure::decision(format!("Which answers are those of {name}?"), remedy)
         })?,
     };
@@ -230,8 +228,7 @@ async fn record_table(
     }
     let accepted = table::confirm(&mut import, &options.rows, options.consent, out)?;
     let outcome = session.run(&RecordTable { table: Arc::new(import) }, accepted).await?;
-    out.describe(&outcome)?;
-    out.json(outcome)
+    out.outcome(&outcome)
 }
 
 /// Reads a sheet from a file, or from standard input if `file` is `-`.
@@ -291,10 +288,7 @@ fn attached_files(context: &ReviewContext) -> Vec<Evidence> {
     let answer_states = lanes.flat_map(|it| it.answers.values().chain(it.counted.values()));
     let answers = answer_states.filter_map(|it| it.now.answer.as_deref());
     let pieces = answers.flat_map(|it| &it.evidence).filter(|it| it.file_ref().is_some());
-    let mut files: Vec<Evidence> = pieces.cloned().collect();
-    files.sort();
-    files.dedup();
-    files
+    pieces.cloned().sorted().dedup().collect()
 }
 
 /// Returns whether the respondent has answered a question in this review, also if they took the

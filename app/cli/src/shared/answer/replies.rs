@@ -128,9 +128,7 @@ async fn record(
         out.note(OLDER_ANSWERS)?;
     }
     let with_rest: Vec<_> = preview.responses.iter().filter(|it| it.rest > 0).collect();
-    for previewed in &with_rest {
-        out.note(describe_rest(workspace, previewed))?;
-    }
+    out.notes(with_rest.iter().map(|it| describe_rest(workspace, it)))?;
     out.json(serde_json::json!({ "responses": preview.responses, "problems": problems, "changed": changed }))?;
     let needs_name = (keeps_rest && !with_rest.is_empty()).then(|| {
         Failure::decision(

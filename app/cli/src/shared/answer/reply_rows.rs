@@ -106,12 +106,8 @@ pub(super) fn print(
     if !remarks.is_empty() {
         out.line(format!("  {}:", tr!("reply-also")))?;
     }
-    for remark in remarks {
-        out.line(format!("    {remark}"))?;
-    }
-    for line in &previewed.unread {
-        out.line(format!("  ! {}", describe::unread(line)))?;
-    }
+    out.lines(remarks.iter().map(|it| format!("    {it}")))?;
+    out.lines(previewed.unread.iter().map(|it| format!("  ! {}", describe::unread(it))))?;
     if let Some(obstacle) =
         describe::obstacle(workspace, previewed).filter(|_| previewed.response.has_answers())
     {

@@ -32,9 +32,7 @@ pub(crate) fn export_answers(
     let review = Some(context.review.title.as_str());
     let form = SheetForm { respondent, review, ..to.form };
     let bytes = write_sheet(context, &questions, &answers, SheetFile { path, form }, out)?;
-    if let Some(note) = context.sealed_note() {
-        out.note(format!("{note} They are missing here."))?;
-    }
+    out.notes(context.sealed_note().map(|it| format!("{it} They are missing here.")))?;
     if path.as_os_str() == "-" {
         return out.raw(&bytes);
     }

@@ -61,9 +61,7 @@ pub(crate) fn print_new_questions(
         let asked = before.workspaces.get(id).map_or_default(|it| it.sync_questions());
         let repeated = synced.move_question();
         let is_due = |it: &&SyncQuestion| !asked.contains(it) || repeated.as_ref() == Some(it);
-        for question in synced.sync_questions().iter().filter(is_due) {
-            out.note(describe_question(question))?;
-        }
+        out.notes(synced.sync_questions().iter().filter(is_due).map(describe_question))?;
     }
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! Rival values of a finding, an action, a check, a text or a setting, in words.
 
+use itertools::Itertools as _;
 use muster_base::ids::{Name, NodeId};
 use muster_model::{
     content::{
@@ -185,11 +186,9 @@ impl Words<'_> {
             | FollowUpValue::Summary(WrittenSummary { text, .. })
             | FollowUpValue::Request(DecisionRequest { text, .. }) => text.clone(),
             FollowUpValue::Finding(FindingEntry::Severity(it)) => labels::severity(*it).to_owned(),
-            FollowUpValue::Finding(FindingEntry::Questions(ids)) => ids
-                .iter()
-                .map(|it| labels::node_title(self.framework, it))
-                .collect::<Vec<_>>()
-                .join("; "),
+            FollowUpValue::Finding(FindingEntry::Questions(ids)) => {
+                ids.iter().map(|it| labels::node_title(self.framework, it)).join("; ")
+            }
             FollowUpValue::Finding(FindingEntry::State(it)) => with_note(it.state, &it.note),
             FollowUpValue::Verdict(it) => with_note(it.status.into(), &it.response),
             FollowUpValue::Completion { figure } => labels::format_figure(figure.as_ref()?),

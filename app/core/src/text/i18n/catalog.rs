@@ -124,13 +124,9 @@ impl AreaMessages {
         // Messages that can't be parsed are left out here. A test finds them.
         let read = FluentResource::try_new(source.to_owned());
         let resource = read.unwrap_or_else(|(parsed, _)| parsed);
-        let keys = resource.entries().filter_map(|entry| match entry {
-            Entry::Message(it) => Some((it.id.name.to_owned(), OnceLock::new())),
-            Entry::Term(_)
-            | Entry::Comment(_)
-            | Entry::GroupComment(_)
-            | Entry::ResourceComment(_)
-            | Entry::Junk { .. } => None,
+        let keys = resource.entries().filter_map(|entry| {
+            let Entry::Message(it) = entry else { return None };
+            Some((it.id.name.to_owned(), OnceLock::new()))
         });
         let mut plain: Vec<_> = keys.collect();
         plain.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));

@@ -169,9 +169,7 @@ fn describe_addressed(
         workspace.framework_of(review).is_some_and(|it| it.hash() == framework.hash())
     };
     let find = |it: &Arc<Review>| workspace.findings(it).get(&link.id).cloned();
-    let mut reviews: Vec<_> = workspace.reviews.values().filter(is_listed).collect();
-    reviews.sort_by_key(|it| it.ordinal);
-    let Some(finding) = reviews.into_iter().rev().find_map(find) else {
+    let Some(finding) = workspace.reviews_in_order().filter(is_listed).rev().find_map(find) else {
         return tr!("labels-taken-back").to_owned();
     };
     match finding.questions.first().and_then(|it| framework.node(it)).zip(link.aim.clone()) {

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use muster_base::ids::{NodeId, ScaleId};
 use muster_scoring::{
-    answer::{Answer, AnswerValue},
+    answer::Answer,
     framework::{Framework, Node, Permission, Scale, ScaleOption},
 };
 use rust_xlsxwriter::{
@@ -116,14 +116,7 @@ fn cells_of(
     let [id, level, na, dont_know, note, basis, date, evidence, text] =
         row::cells_of(framework, &question.id, answer);
     let scale = framework.scale_of(question);
-    let options = scale.map_or_default(|it| it.options.as_slice());
-    let chosen = answer.and_then(|answer| match &answer.value {
-        AnswerValue::Option(option) => options.iter().find(|it| it.id == *option),
-        AnswerValue::NotApplicable { .. }
-        | AnswerValue::DontKnow
-        | AnswerValue::Text(_)
-        | AnswerValue::Number(_) => None,
-    });
+    let chosen = answer.and_then(|it| scale?.option(it.value.option()?));
     let option_text = |it: &ScaleOption| {
         let label = framework.localized(&it.label);
         scale.map_or_else(|| label.to_owned(), |scale| level_text(scale, it, label))

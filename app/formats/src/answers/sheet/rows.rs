@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools as _;
 use muster_base::ids::NodeId;
 use muster_scoring::framework::{Framework, Node};
 
@@ -147,9 +148,7 @@ impl<'a> AnswerSheetReader<'a> {
             return true;
         };
         if answer_cells(header, first).ne(answer_cells(header, row)) {
-            let words = |row| {
-                answer_cells(header, row).filter(|it| !it.is_empty()).collect::<Vec<_>>().join(", ")
-            };
+            let words = |row| answer_cells(header, row).filter(|it| !it.is_empty()).join(", ");
             let differing = self.sheet.differing.entry(question.id.clone());
             let first = &*first;
             differing.or_insert_with(|| vec![words(first)]).push(words(row));

@@ -131,15 +131,9 @@ impl AnswerCard {
         let answer = context.answer(question);
         let previous = context.previous_answer(node);
         let kind = question_kind(context, node, previous.as_ref().map(|it| &it.answer));
-        let chosen = answer.and_then(|it| match &it.value {
-            AnswerValue::Option(option) => {
-                labels::level_at(context.framework, node, option).map(|(index, _)| index)
-            }
-            AnswerValue::NotApplicable { .. }
-            | AnswerValue::DontKnow
-            | AnswerValue::Text(_)
-            | AnswerValue::Number(_) => None,
-        });
+        let level =
+            answer.and_then(|it| labels::level_at(context.framework, node, it.value.option()?));
+        let chosen = level.map(|(index, _)| index);
         let denied = context.framework.scale_of(node).is_some_and(|it| it.na == Permission::Deny);
         let mut recurring = context.framework.pack().cadence.iter().flat_map(|it| &it.nodes);
         let covers = |id| context.framework.node(id).is_some_and(|it| it.contains(question));

@@ -110,10 +110,7 @@ impl AgreeCard {
             has_named_levels: labels::has_named_levels(framework, node),
             context: labels::join_filled(&[&place, &done], " · "),
             text: framework.localized(&node.text).to_owned(),
-            agreed_level: match agreed.and_then(|(agreement, ..)| agreement.value.as_ref()) {
-                Some(AnswerValue::Option(level)) => Some(level.clone()),
-                Some(_) | None => None,
-            },
+            agreed_level: agreed.and_then(|(it, ..)| it.value.as_ref()?.option().cloned()),
             exclusion_reason: exclusion_reason(review, question),
             standing_level: review
                 .standing_level(question)
@@ -175,13 +172,7 @@ fn level_choices(
     // know”.
     let choice_of = |member: MemberId| {
         let stated = review.lanes.get(&member)?.counted.get(question)?;
-        match &stated.now.answer.as_ref()?.value {
-            AnswerValue::Option(option) => Some(Some(option.clone())),
-            AnswerValue::NotApplicable { .. }
-            | AnswerValue::DontKnow
-            | AnswerValue::Text(_)
-            | AnswerValue::Number(_) => Some(None),
-        }
+        Some(stated.now.answer.as_ref()?.value.option().cloned())
     };
     let mut out: Vec<(PersonLabel, Option<OptionId>)> = review
         .lanes

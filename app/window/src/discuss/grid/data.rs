@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_base::ids::{MemberId, NodeId, OptionId};
+use muster_base::ids::{MemberId, NodeId};
 use muster_core::{
     collect::participation,
     discuss::discussion::{AgreementState, agreement_state, describe_disagreement},
@@ -308,7 +308,7 @@ fn compare_cell(
             description: tr!("compare-cell-none", name = name),
         };
     };
-    let option = chosen_option(answer);
+    let option = answer.value.option();
     let step = option.and_then(|it| labels::level_at(framework, node, it));
     let number = option.and_then(|it| labels::level_number(framework, node, it));
     let symbol = match (&answer.value, number) {
@@ -423,7 +423,7 @@ fn compare_answer(
             late: false,
         });
     };
-    let level = chosen_option(answer).and_then(|it| labels::level_at(framework, node, it));
+    let level = answer.value.option().and_then(|it| labels::level_at(framework, node, it));
     let mut basis = Vec::from_iter(describe_recording(workspace, answer, names));
     basis.push(labels::describe_basis(answer.basis, &answer.evidence));
     let evidence = answer.evidence.iter().map(labels::describe_evidence);
@@ -481,8 +481,4 @@ fn describe_dots(dots: &[(PersonLabel, usize)], numbers: &[usize]) -> String {
         }
     }
     if parts.is_empty() { tr!("compare-nobody-level").to_owned() } else { parts.join("; ") }
-}
-
-fn chosen_option(answer: &Answer) -> Option<&OptionId> {
-    if let AnswerValue::Option(it) = &answer.value { Some(it) } else { None }
 }

@@ -1,9 +1,12 @@
 //! Reading of bundles, and descriptions of their content.
 
 use muster_core::text::{advice, i18n::tr, labels};
-use muster_sync::{format::bundle::BundleCover, replica::BundleSummary};
+use muster_sync::{
+    format::bundle::{BundleCover, MAX_BUNDLE},
+    replica::BundleSummary,
+};
 
-use crate::files::{FileContent, describe_failure};
+use crate::files::{self, describe_failure};
 
 /// A bundle file whose content is still locked.
 #[derive(Debug)]
@@ -25,15 +28,7 @@ pub fn check_start(first_bytes: &[u8]) -> Result<(), String> {
 
 /// Reads the bundle at `path`. A file of another kind is refused after its first bytes.
 pub fn read_bundle_file(path: &std::path::Path) -> Result<LockedBundle, String> {
-    read_bundle(crate::files::read_checked(
-        path,
-        muster_sync::format::bundle::MAX_BUNDLE,
-        check_start,
-    )?)
-}
-
-/// Reads the header of a bundle.
-pub fn read_bundle(file: FileContent) -> Result<LockedBundle, String> {
+    let file = files::read_checked(path, MAX_BUNDLE, check_start)?;
     let (cover, _locked) = BundleCover::parse_cover(&file.bytes)
         .map_err(|err| describe_failure(&advice::on_bundle(&err)))?;
     Ok(LockedBundle { name: file.name, bytes: file.bytes, cover })

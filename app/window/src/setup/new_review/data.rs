@@ -8,6 +8,7 @@ mod question_selection;
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use itertools::Itertools as _;
 use muster_base::{
     ids::{AssessmentId, FrameworkHash, Name},
     time::Date,
@@ -269,9 +270,7 @@ fn describe_review(
         parts.push(tr!("bundles-n-people", n = people.len()));
     }
     parts.extend(intent.due.map(|it| tr!("new-review-due-on", day = labels::format_day(it))));
-    parts.retain(|it| !it.is_empty());
-    parts.dedup();
-    parts.join(" · ")
+    parts.iter().filter(|it| !it.is_empty()).dedup().join(" · ")
 }
 
 /// Returns the sentences to read before starting.

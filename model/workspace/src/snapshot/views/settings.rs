@@ -47,7 +47,7 @@ impl WorkspaceViews {
             let mut earlier_scopes = scopes.iter().filter(|it| *it != scope);
             let inherited = earlier_scopes.find_map(|it| current.get(&(*it, key.clone())));
             let old = own.or(inherited).and_then(|it| it.first());
-            let old = old.map_or_else(|| cleared(key.clone()), |it| it.value.clone());
+            let old = old.map_or_else(|| key.clone().into_cleared(), |it| it.value.clone());
             if own != Some(values) && values.iter().any(|it| it.value != old) {
                 edits.push(DossierEdit::Set { review: Some(id), setting: old });
             }
@@ -80,15 +80,6 @@ impl WorkspaceViews {
 fn reaches_next_review(key: &SettingKey) -> bool {
     matches!(key, SettingKey::Judgement(JudgementKey::Check(_) | JudgementKey::Finding(_)))
         || (key.is_inherited() && *key != SettingKey::Judgement(JudgementKey::PreparedBy))
-}
-
-fn cleared(key: SettingKey) -> Setting {
-    match key {
-        SettingKey::Target(node) => Setting::Target { node, target_level: None },
-        SettingKey::Baselines => Setting::Baselines(BTreeSet::new()),
-        SettingKey::Fact(id) => Setting::Fact { id, number: None },
-        SettingKey::Judgement(key) => Setting::Judgement { key, value: None },
-    }
 }
 
 /// Returns the scopes that apply to `review`; those of the next review of `assessment`, if it is

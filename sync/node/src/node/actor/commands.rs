@@ -156,18 +156,6 @@ impl NodeActor {
         Ok(())
     }
 
-    pub(in crate::node) fn make_ticket(
-        &mut self,
-        id: WorkspaceId,
-        invitation: InvitationTerms,
-    ) -> Result<Ticket, CommandError> {
-        let mut edits = invitation.implied.edits().to_vec();
-        let (ticket, edit) = self.prepare_ticket(id, invitation)?;
-        edits.push(edit);
-        self.apply_edits(id, edits)?;
-        self.complete_ticket(ticket)
-    }
-
     pub(in crate::node) fn make_tickets(
         &mut self,
         id: WorkspaceId,
@@ -176,28 +164,15 @@ impl NodeActor {
     ) -> Result<Vec<Ticket>, CommandError> {
         let mut tickets = Vec::new();
         for invitation in invitations {
-            let (ticket, edit) = self.prepare_ticket(id, invitation)?;
+            let expires = Some(invitation.expires);
+            let ticket = Ticket { expires, ..self.open_workspace(id)?.new_ticket()? };
+            edits.push(invitation.into_edit(ticket.invite_id()));
             tickets.push(ticket);
-            edits.push(edit);
         }
         self.apply_edits(id, edits)?;
-        tickets.into_iter().map(|it| self.complete_ticket(it)).collect()
-    }
-
-    fn complete_ticket(&mut self, ticket: Ticket) -> Result<Ticket, CommandError> {
-        self.open_workspace(ticket.workspace)?.write(|it| it.complete_ticket(ticket, clock::now()))
-    }
-
-    /// Returns a new ticket, and the edit that makes it valid.
-    fn prepare_ticket(
-        &mut self,
-        id: WorkspaceId,
-        invitation: InvitationTerms,
-    ) -> Result<(Ticket, Edit), CommandError> {
-        let ticket =
-            Ticket { expires: Some(invitation.expires), ..self.open_workspace(id)?.new_ticket()? };
-        let edit = invitation.into_edit(ticket.invite_id());
-        Ok((ticket, edit))
+        let open = self.open_workspace(id)?;
+        let complete = |ticket| open.write(|it| it.complete_ticket(ticket, clock::now()));
+        tickets.into_iter().map(complete).collect()
     }
 
     pub(in crate::node) async fn go_online(

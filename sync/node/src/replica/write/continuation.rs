@@ -89,8 +89,7 @@ impl Copier<'_> {
     fn copy_all(&mut self) -> Result<(), WriteError> {
         let old = self.old;
         let now = self.now;
-        let mut members: Vec<&Member> = old.members.values().collect();
-        members.sort_by_key(|it| it.seniority);
+        let members: Vec<&Member> = old.members_by_seniority().collect();
         for member in &members {
             let id = if old.me == Some(member.id) {
                 self.replica.me().ok_or(Refusal::NotAdmitted)?
