@@ -66,7 +66,7 @@
       if row.severity != none { pad(top: 3pt, severity(severities.at(row.severity))) } else { line-of(row.label, fill: muted) },
       {
         // A long remark takes a second line, and leaves the title its room.
-        let side(pair, least) = context box(width: calc.clamp(measure(warned(pair)).width + 1pt, least, 165pt), par(warned(pair)))
+        let side(pair, least) = context box(width: calc.min(calc.max(measure(warned(pair)).width + 1pt, least), 165pt), par(warned(pair)))
         grid(
           columns: (1fr, auto, auto),
           align: (left, right, right),
@@ -96,7 +96,7 @@
   grid(columns: (280pt, 1fr), column-gutter: 12pt, align: (left, right), ..it.head.map(text.with(size: 9pt, fill: muted)))
   v(8pt)
   block(title(text(size: if it.has_long_title { 16.5pt } else { 19pt }, weight: 600, top-edge: 0.95em, unbroken(it.title))))
-  if it.summary != "" { v(6pt); line-of(it.summary, size: 11pt) }
+  if it.summary != "" { v(6pt); line-of(it.summary, size: if it.summary.len() > 300 { 9.5pt } else { 11pt }) }
   if it.remark != "" { v(3pt); line-of(it.remark, fill: muted) }
   if it.decision != none { decision(it.decision) }
   gap

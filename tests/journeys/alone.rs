@@ -173,8 +173,22 @@ fn the_blue_buttons_of_a_second_review_put_what_has_collapsed_first() {
         &page,
         &collapsed.map(|it| format!("High {it}")).each_ref().map(String::as_str),
     );
-    board::assert_says(&page, &["is still Early-Stage", "36 more subjects", ": 5 of 5"]);
+    board::assert_says(&page, &["is still Early-Stage", "36 more subjects", ", 5 of 5"]);
     assert_no_warnings();
+}
+
+#[test]
+fn her_own_sections_are_typed_on_result() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.assess_alone(2);
+    mara.click("Add your own sections to the report");
+    mara.type_into("Your own sections of the report", "# Scope");
+    mara.click("Show Staffing");
+    mara.wait("the sections in the report", |window| {
+        let workspace = &window.state().node_state().workspaces.values().next().unwrap().workspace;
+        workspace.written_paragraphs(workspace.current_review().unwrap()).values().eq(["# Scope"])
+    });
 }
 
 #[test]

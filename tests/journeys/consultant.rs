@@ -81,7 +81,7 @@ fn retest(mara: &mut User) -> String {
     mara.click("Share");
     let page = board::read_page(mara);
     let (_, fixed) = page.split_once("Fixed").unwrap();
-    board::assert_says(fixed, &[RETEST]);
+    board::assert_says(fixed, &["Accountability for security, retested"]);
     assert_eq!(mara.plan().open_findings(), before.open_findings() - 1);
     assert_eq!(mara.workspace().current_review().unwrap().result, signed);
     page

@@ -180,7 +180,7 @@ fn an_action_that_was_planned_after_signing_counts_as_postponed_too() {
         dates.push(due);
     }
     mara.click("Share");
-    mara.sees("Fence the yard (4 weeks late)");
+    board::assert_says(&board::read_page(&mut mara), &["3 more in the report, 3 delayed"]);
     assert_eq!(mara.plan().actions().filter_map(|it| it.first_due).collect::<Vec<_>>(), dates[..1]);
 }
 

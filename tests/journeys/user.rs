@@ -619,7 +619,9 @@ fn shown_warnings(window: &Harness<'_, App>) -> Vec<String> {
                 && window.ctx.content_rect().contains_rect(it.rect);
         } else if let Shape::Text(text_shape) = shape {
             let inks = text_shape.galley.job.sections.iter().map(|it| it.format.color);
-            is_marked |= inks.chain([text_shape.fallback_color]).any(|it| it == colors.warn.ink);
+            is_marked |= inks.chain([text_shape.fallback_color]).any(|it| it == colors.warn.ink)
+                // The text after an icon that is scrolled out of view isn't drawn.
+                && window.ctx.content_rect().intersects(text_shape.visual_bounding_rect());
             let is_icon = text_shape.galley.text().chars().count() <= 1;
             if !is_icon && std::mem::take(&mut is_marked) {
                 texts.push(text_shape.galley.text().to_owned());

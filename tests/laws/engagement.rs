@@ -140,7 +140,7 @@ fn day_of_retests(nora: &mut Consultant) {
         "In January: The depots",
         "January: 2.2 of 5",
         "3 months late",
-        "38 of 41",
+        ", retested",
         "30 hours",
     ]);
     let files = nora.files();
@@ -176,7 +176,7 @@ fn second_review(nora: &mut Consultant) {
         nora,
         &[
             "up from 2.2",
-            "controls answered on",
+            "over Wi-Fi** £6 million",
             "November",
             "5 of 8",
             "£27,000",
@@ -195,7 +195,8 @@ fn correction_and_autumn(nora: &mut Consultant) {
     nora.check("T5", 3, Tested, "The stock system was back after nine hours, except for customs.");
     nora.finish("Alarms and recovery work now. The cooling is no safer than in January.");
     nora.assert_state("2.519", "P10 S7 T3 T4 T7 T8", (5, 11));
-    assert_slip(nora, &["orrected", "except for customs"]);
+    assert_slip(nora, &["orrected"]);
+    assert!(nora.files().report.contains("except for customs"));
 
     nora.go_to("2027-10-18");
     nora.mark_done(&["alerting"]);
@@ -255,7 +256,7 @@ fn late_repair(nora: &mut Consultant) {
     nora.go_to("2028-07-03");
     nora.retest("T7", Fixed, 3, "The cooling controls no longer answer on any Wi-Fi.");
     nora.assert_state("2.58", "P9 T4 T8", (3, 7));
-    nora.assert_page(&["In January: Workers", "no longer answer", "£91,000, was £64,000"]);
+    nora.assert_page(&["In January: Workers", "over Wi-Fi”, retested", "£91,000, was £64,000"]);
     nora.assert_page(&[
         "was rated Early-Stage in January. Today, ",
         "No plan yet, open for 11 months",

@@ -512,11 +512,13 @@ pub(crate) fn the_signed_version_has_its_own_list(workspace: &Workspace, round: 
 pub(crate) fn signed_stays_as_signed(workspace: &Workspace, round: &Round) {
     let review = &workspace.reviews[&round.review];
     assert!(workspace.covering_signature(review).is_some(), "law 7: the signature no longer holds");
-    assert!(
-        without_plan(Brief::new(workspace, review).unwrap()) == without_plan(round.brief.clone()),
-        "law 7: {} reads differently",
-        review.title
-    );
+    let [now, signed] =
+        [Brief::new(workspace, review).unwrap(), round.brief.clone()].map(without_plan);
+    if now != signed {
+        let [now, signed] = [now, signed].map(|it| format!("{it:#?}"));
+        let difference = now.lines().zip(signed.lines()).find(|(now, signed)| now != signed);
+        panic!("law 7: {} reads differently: {difference:?}", review.title);
+    }
 }
 
 /// Returns the earlier ratings that the full report of `round` prints beside its own.

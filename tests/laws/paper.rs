@@ -148,11 +148,11 @@ fn forty_findings_with_long_names_are_listed_or_counted() {
         let late = rows.filter(|it| it.contains(" overdue")).count();
         let rest = page.lines().find(|it| it.starts_with("**Also open:**")).unwrap();
         let named = rest.matches("(high").count();
-        let named_late = rest.matches(" overdue)").count();
+        let named_late = rest.matches(" overdue, ").count();
         let cost = COST.parse().unwrap();
-        let cost = format_sums(&CostTotal::new(vec![Some(&cost); 40 - late]));
+        let cost = format_sums(&CostTotal::new(vec![Some(&cost); 40 - late - named_late]));
         let [more, delayed] = [open - listed - named, 40 - late - named_late];
-        let counted = format!("and {more} more in the report, {delayed} delayed · {cost}");
+        let counted = format!("and {more} more in the report, {delayed} delayed ({cost})");
         assert!(
             page.lines().filter(|it| it.starts_with("| ")).all(|it| !it.contains('…')),
             "{page}"

@@ -66,9 +66,9 @@ fn the_preview_shows_the_page_for_the_board_and_slides_can_be_saved() {
     files::save_into(&window.ctx, folder.path());
     press(&mut window, "Back to the preview");
     press(&mut window, "Board summary");
-    super::wait_until(&mut window, |it| shows_text(it, "Next steps towards Optimized\n"));
+    super::wait_until(&mut window, |it| shows_text(it, "Next steps towards Optimized:\n"));
     press(&mut window, "Slides");
-    assert!(!shows_text(&window, "Next steps towards Optimized\n"));
+    assert!(!shows_text(&window, "Next steps towards Optimized:\n"));
     let place = window.get_by_label("Save the slides").rect();
     press(&mut window, "Save the slides");
     wait_for(&mut window, "Show in folder");
@@ -140,7 +140,7 @@ fn the_slides_and_the_report_are_previewed_page_by_page() {
     press(&mut window, "Back to the preview");
     for (kind, first, second) in [
         ("Slides", "Early-Stage\nStrategic\nOptimized", "\n3.0 of 5\n"),
-        ("Report", "\nBasis of this assessment", "Next steps towards Optimized\n"),
+        ("Report", "\nBasis of this assessment", "Next steps towards Optimized:\n"),
     ] {
         press(&mut window, kind);
         super::wait_until(&mut window, |it| shows_text(it, first));

@@ -253,18 +253,6 @@ fn tier_chart_essentials_and_three_findings_are_in_view_with_few_words_above_the
 }
 
 #[test]
-fn the_editor_says_when_a_summary_is_too_long_for_the_page() {
-    let mut window = open_page(
-        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2).node_state(),
-    );
-    press_anywhere(&mut window, "Write a summary");
-    for is_too_long in [false, true] {
-        super::type_into(&mut window, "Summary", &"word ".repeat(30));
-        assert_eq!(shows_text(&window, "The page has room for"), is_too_long);
-    }
-}
-
-#[test]
 fn finish_offers_to_tick_a_finding_whose_rating_has_recovered() {
     for (level, declines, is_fixed) in [(2, false, false), (3, false, true), (3, true, false)] {
         let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(level);

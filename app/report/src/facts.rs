@@ -54,6 +54,8 @@ pub(super) struct ReportFacts {
     pub(super) page: Option<BoardSummary>,
     /// The other sites as they are now, whatever was signed.
     pub(super) sites: Option<SiteComparison>,
+    /// Titles of the earlier reviews that come from a table of another tool.
+    pub(super) imported_reviews: Vec<String>,
     pub(super) values: Vec<CountedValue>,
     pub(super) dimensions: Vec<DimensionFacts>,
     pub(super) participants: Vec<Participant>,
@@ -173,6 +175,10 @@ impl ReportFacts {
             dimensions: brief.as_ref().map_or_default(|it| chapters::gather_dimensions(source, it)),
             brief,
             sites: SiteComparison::new(workspace, review),
+            imported_reviews: std::iter::successors(Some(review), |it| workspace.review_before(it))
+                .filter(|it| it.is_imported())
+                .map(|it| it.title.clone())
+                .collect(),
             values: gather_values(source),
             participants: participants::list_participants(source),
             basis: basis::describe_basis(source),

@@ -12,7 +12,7 @@ use crate::{ReportError, ReportOptions, ReportSource, package::with_rated_review
 
 const EXTENSIONS: [&str; 5] = ["jpg", "jpeg", "png", "gif", "webp"];
 /// Maximum width and height on the page, in pixels at 96 to the inch.
-const FRAME: (u32, u32) = (250, 210);
+const FRAME: (u32, u32) = (250, 280);
 
 /// The photos by their files. `None` stands for one that is damaged, or not on this device.
 pub type Photos = BTreeMap<FileId, Option<Arc<Photo>>>;

@@ -188,3 +188,4 @@ board-lead-alone = { $n ->
    *[other] { $n }
 } der bewerteten Fragen hat nur die Leitung beantwortet.
 board-fixed = Behoben
+board-fixed-retested = { $title }, nachgeprüft

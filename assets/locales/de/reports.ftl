@@ -223,3 +223,4 @@ reports-check-with-level = { $check } Festgestellter Reifegrad: { $level }.
 reports-check-retests = Nachprüfung von
 reports-check-withdrawn = Nach dem Durchgang zurückgenommen: { $check }
 reports-trend-imported = importiert
+reports-framework-credit = Herkunft des Rahmenwerks

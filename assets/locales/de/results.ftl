@@ -149,4 +149,4 @@ results-findings-as-signed = Feststellungen, wie am { $day } freigegeben
 results-finish-rival-edits = Zwei Geräte haben dieselbe Stelle im Plan geändert, und nur eine Fassung wird unterschrieben
 results-justifications-about = Sagen Sie, warum jede Maßnahme gilt oder nicht gilt. Der Bericht druckt Ihre Worte, und der nächste Durchgang beginnt mit ihnen.
 results-justifications-common = Eine Begründung für viele Maßnahmen
-results-justifications-fill = Leere Zeilen damit füllen
+results-justifications-fill = Für alle übernehmen, die gelten und keine haben

@@ -185,3 +185,4 @@ board-lead-alone = The lead alone answered { $n ->
    *[other] { $n }
 } of the rated questions.
 board-fixed = Fixed
+board-fixed-retested = { $title }, retested

@@ -220,3 +220,4 @@ reports-check-with-level = { $check } Level found: { $level }.
 reports-check-retests = Retest of
 reports-check-withdrawn = Withdrawn after the review: { $check }
 reports-trend-imported = imported
+reports-framework-credit = The framework's credit

@@ -146,4 +146,4 @@ results-findings-as-signed = Findings as signed on { $day }
 results-finish-rival-edits = Two devices have changed the same part of the plan, and only one version is signed
 results-justifications-about = Say why each control applies, or why it doesn't. The report prints your words, and the next review starts with them.
 results-justifications-common = One reason for many controls
-results-justifications-fill = Fill the empty rows with it
+results-justifications-fill = Give it to those that apply and have none

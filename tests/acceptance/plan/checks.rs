@@ -168,7 +168,8 @@ fn each_finding_keeps_its_own_checks_files_and_retests() {
     ];
     ana.ok(&[&["finding", "edit", "2", "--state", "open"], &retest[..]].concat());
     let update = export(&ana, "md", &[]);
-    assert_says(&update, &["“Strangers can walk in”: All 23 doors were shut"]);
+    assert_says(&update, &["“Strangers can walk in”, retested"]);
+    assert_says(&sheet(&update, "Strangers can walk in"), &["Fixed", "All 23 doors were shut"]);
     let keys = sheet(&update, "Drug keys");
     assert_says(&keys, &["The code is on the safe", "14 April 2026", "key-safe.jpg"]);
     assert!(!keys.contains("doors") && !keys.contains("laundry"), "{keys}");

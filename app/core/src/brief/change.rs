@@ -62,9 +62,6 @@ pub struct TrendPoint {
     /// Position of the score between the lowest (0) and the highest (1).
     #[serde(skip)]
     pub share: Option<f32>,
-    /// Whether it comes from a table of another tool.
-    #[serde(skip)]
-    pub is_imported: bool,
 }
 
 /// Names a cause of a change.
@@ -382,10 +379,6 @@ pub(super) fn trend_points(source: &BriefSource<'_>) -> Vec<TrendPoint> {
             tier: result.tier.as_ref().map(|it| tier_name(framework, it)),
             figure: figure.unwrap_or_else(|| tr!("results-no-value").to_owned()),
             value: value.cloned(),
-            is_imported: std::iter::successors(Some(review), |it| {
-                source.workspace.review_before(it)
-            })
-            .any(|it| it.is_imported() && it.title == result.title),
             share: value.and_then(|score| labels::share_of_range(score, result.range.as_ref())),
         }
     };

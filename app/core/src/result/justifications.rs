@@ -10,6 +10,7 @@ use muster_model::{
 use muster_scoring::{
     answer::{AnswerValue, judgement::JudgementKey},
     framework::{Framework, Node},
+    score::QuestionValue,
 };
 
 /// Returns the controls that the statement lists; none if `framework` has no statement.
@@ -30,6 +31,12 @@ pub fn justification(workspace: &Workspace, review: &Review, control: &NodeId) -
         .or_else(|| imported_reason(review, control))
         .or_else(|| workspace.own_exclusion_reason(review, control))
         .unwrap_or_default()
+}
+
+/// Returns whether `control` doesn't apply. A reason for many controls can't explain that.
+pub fn is_excluded(review: &Review, control: &NodeId) -> bool {
+    let outcome = review.result.as_ref().and_then(|it| it.questions.get(control));
+    outcome.is_some_and(|it| it.value == QuestionValue::NotApplicable)
 }
 
 /// Returns the intent that gives each control its reason. An empty one removes what was typed.

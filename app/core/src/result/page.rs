@@ -135,6 +135,9 @@ pub struct PageList {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PageEntry {
     pub text: String,
+    /// The name of a fixed finding, which a paragraph has in place of `text`.
+    #[serde(skip)]
+    pub name: String,
     /// A tick or a cross; `None` for neither.
     pub is_met: Option<bool>,
     /// Severity of an essential's gap.
@@ -531,8 +534,8 @@ impl PageSource<'_> {
         }
     }
 
-    /// Lists each fixed finding by its subject and the words of its retest. Its title would read
-    /// as if the fault were still there.
+    /// Lists each fixed finding by its subject and the words of its retest. Its title is
+    /// quoted, or it would read as if the fault were still there.
     fn fixed(&self) -> PageList {
         let PlanView { findings, since, day, .. } = self.plan;
         let fixed = self.plan.findings_in(FindingState::Fixed);
@@ -568,6 +571,11 @@ impl PageSource<'_> {
             );
             // Another finding may have the subject as its title.
             let is_named = !is_only && !row.listed.title.is_empty();
+            // The board knows it by the title of its row.
+            let name =
+                subject.filter(|it| row.listed.title.is_empty() && labels::is_short_title(it));
+            let name = name.map_or_else(|| quoted.clone(), str::to_owned);
+            let is_step = has_climbed && subject.is_some() && !is_named;
             let text = match (seen, subject) {
                 (Some(seen), _) if is_named => format!("{quoted}: {seen}"),
                 (None, _) if is_named => quoted,
@@ -582,6 +590,11 @@ impl PageSource<'_> {
                 (None, _) => quoted,
             };
             PageEntry {
+                name: match (is_step, seen) {
+                    (true, _) => text.clone(),
+                    (false, Some(_)) => tr!("board-fixed-retested", title = name),
+                    (false, None) => name,
+                },
                 cost: PlanTotal::new(&row.actions).describe(),
                 ..self.entry(&text, Some(true), seen.as_ref())
             }

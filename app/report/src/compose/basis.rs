@@ -21,11 +21,15 @@ pub(super) fn compose_basis(facts: &ReportFacts) -> Vec<Block> {
     let method = [facts.basis.as_slice(), facts.later_targets.as_slice()].concat().join(" ");
     rows.push(pair(
         tr!("reports-method-label"),
-        &join_filled(&[&method, &facts.review.secrecy_text, tr!("reports-method")], " "),
+        &join_filled(&[&method, tr!("reports-method")], " "),
     ));
     let FrameworkFacts { publisher, copyright, licence, source, .. } = &facts.framework;
     let owner = if copyright.is_empty() { publisher } else { copyright };
-    rows.push(pair(tr!("reports-source"), &join_filled(&[owner, licence, source], " · ")));
+    rows.push(pair(tr!("reports-secrecy"), &facts.review.secrecy_text));
+    rows.push(pair(
+        tr!("reports-framework-credit"),
+        &join_filled(&[owner, licence, source], " · "),
+    ));
     rows.retain(|(_, value)| !value.is_empty());
     let mut out = vec![Block::Facts(rows)];
     let signatures = compose_sign_off(facts);

@@ -25,6 +25,8 @@ use crate::{
 
 /// Width of the chart beside a heading, in pixels.
 const GAUGE_WIDTH: f32 = 340.0;
+/// Maximum number of published figures.
+const MAX_FIGURES: usize = 6;
 
 pub(super) fn compose_chapters(facts: &ReportFacts) -> Vec<DocumentSection> {
     let Some(brief) = &facts.brief else { return Vec::new() };
@@ -124,8 +126,8 @@ fn draw_gauge(scores: &ScoreTable, row: &ScoreRow) -> Option<ChartScene> {
     Some(draw_rows(&chart, GAUGE_WIDTH, 0.0).0)
 }
 
-/// Composes the table of published figures: the first one for each dimension, and for each
-/// featured question that has a figure of the organisation's own.
+/// Composes the table of published figures: for the dimensions, for the featured questions that
+/// have a figure of the organisation's own, and for the worst gaps.
 pub(super) fn compose_figures(facts: &ReportFacts) -> Vec<Block> {
     let Some(brief) = &facts.brief else { return Vec::new() };
     let row = |title: &str, all: &[PublishedFigures]| {
@@ -133,16 +135,17 @@ pub(super) fn compose_figures(facts: &ReportFacts) -> Vec<Block> {
         let figure = DocumentCell::new(published.figures.first()?);
         Some(vec![DocumentCell::new(title), figure.with(LineStyle::Muted, &published.source)])
     };
-    let mut rows = Vec::new();
-    for dimension in &facts.dimensions {
-        rows.extend(row(&dimension.title, &dimension.figures));
-        for featured in brief.featured.iter().filter(|it| !it.figure.is_empty()) {
-            let subject = dimension.subjects.iter().find(|it| it.question == featured.question);
-            rows.extend(subject.and_then(|it| row(&featured.title, &it.figures)));
-        }
-    }
+    let featured = brief.featured.iter().filter(|it| !it.figure.is_empty()).map(|it| &it.question);
+    let of_question = |id: &NodeId| {
+        let mut subjects = facts.dimensions.iter().flat_map(|it| &it.subjects);
+        let title = facts.full_framework.short_title(facts.full_framework.node(id)?);
+        row(title, &subjects.find(|it| it.question == *id)?.figures)
+    };
+    let questions = featured.chain(facts.plan.shortfalls.iter().map(|it| &it.question));
+    let dimensions = facts.dimensions.iter().filter_map(|it| row(&it.title, &it.figures));
+    let rows = dimensions.chain(questions.filter_map(of_question)).take(MAX_FIGURES).collect();
     let header = columns(&[
-        (tr!("reports-subject"), 25, CellAlign::Start),
+        (tr!("reports-question"), 25, CellAlign::Start),
         (tr!("brief-peers"), 75, CellAlign::Start),
     ]);
     Vec::from_iter(compact_table(header, rows))

@@ -43,7 +43,9 @@ pub(super) fn compose_findings(facts: &ReportFacts, options: &ReportOptions) -> 
     if let Some(table) = work_table(plan, closed_work(plan)) {
         out.extend([Block::Heading(tr!("reports-closed-actions").to_owned()), table]);
     }
-    if let Some(chart) = facts.brief.as_ref().and_then(|it| trend_chart(&it.trend)) {
+    if let Some(chart) =
+        facts.brief.as_ref().and_then(|it| trend_chart(&it.trend, &facts.imported_reviews))
+    {
         out.extend([Block::Heading(tr!("reports-over-reviews").to_owned()), chart]);
     }
     out
@@ -113,7 +115,7 @@ fn finding_sheet(row: &PlanFinding, facts: &ReportFacts, photos: &Photos) -> Fin
     let mut shown = Vec::new();
     for check in &finding.checks {
         for file in check.stored.evidence.iter().filter_map(Evidence::file_ref) {
-            let caption = format!("{} · {}", file.name, labels::format_day(check.date));
+            let caption = format!("{} · {}", check.byline(), file.name);
             shown.extend(photos.get(&file.id).cloned().flatten().map(|it| (caption, it)));
         }
     }
@@ -166,14 +168,16 @@ fn describe_action(action: &PlanAction) -> String {
     join_filled(&[&action.describe_fix(), &action.owner_name, &when, &cost], " · ")
 }
 
-fn trend_chart(points: &[TrendPoint]) -> Option<Block> {
+fn trend_chart(points: &[TrendPoint], imported: &[String]) -> Option<Block> {
     points.iter().filter(|it| it.share.is_some()).nth(MIN_TREND - 1)?;
     let point = |it: &TrendPoint| TrendReview {
         title: it.review.clone(),
         share: it.share,
         value_label: match &it.tier {
             // No reader has seen the tier of an imported file.
-            _ if it.is_imported => format!("{} ({})", it.figure, tr!("reports-trend-imported")),
+            _ if imported.contains(&it.review) => {
+                format!("{} ({})", it.figure, tr!("reports-trend-imported"))
+            }
             Some(tier) => format!("{} ({tier})", it.figure),
             None => it.figure.clone(),
         },

@@ -3,8 +3,8 @@
 use muster_core::text::i18n::tr;
 use muster_model::content::action::sections_place;
 
-use super::ReportFacts;
-use crate::document::{Block, DocumentSection};
+use super::{ReportFacts, columns, table};
+use crate::document::{Block, CellAlign, DocumentCell, DocumentSection, Table};
 
 pub(super) fn compose_own_sections(facts: &ReportFacts) -> Vec<DocumentSection> {
     let text = facts.brief.as_ref().and_then(|it| it.paragraphs.get(&sections_place()));
@@ -12,9 +12,10 @@ pub(super) fn compose_own_sections(facts: &ReportFacts) -> Vec<DocumentSection> 
 }
 
 /// Splits `text` at its headings, which begin with `#`. Those with the fewest of these marks begin
-/// a section. An empty line ends a paragraph, and a dash begins an entry of a list. All else is
-/// printed as it was typed.
+/// a section. An empty line ends a paragraph, a dash begins an entry of a list, and a bar a row of
+/// a table. All else is printed as it was typed, but for the marks of bold type.
 fn split_sections(text: &str) -> Vec<DocumentSection> {
+    let text = text.replace("**", "");
     let top = text.lines().filter_map(|it| Some(as_heading(it.trim())?.0)).min();
     let new = |heading: &str| DocumentSection {
         heading: heading.to_owned(),
@@ -35,6 +36,14 @@ fn split_sections(text: &str) -> Vec<DocumentSection> {
                 all.push(std::mem::replace(&mut section, new(title)));
             }
             (Some((_, title)), ..) => section.blocks.push(Block::Heading(title.to_owned())),
+            (None, _, Some(Block::Table(table))) if continues && line.starts_with('|') => {
+                add_row(table, line);
+            }
+            (None, ..) if line.starts_with('|') => {
+                let titles: Vec<_> =
+                    split_cells(line).map(|it| (it, 1, CellAlign::Start)).collect();
+                section.blocks.push(table("", columns(&titles), Vec::new()));
+            }
             (None, Some(entry), Some(Block::List(entries))) => entries.push(entry.to_owned()),
             (None, Some(entry), _) => section.blocks.push(Block::List(vec![entry.to_owned()])),
             (None, None, Some(Block::Text(paragraph))) if continues => {
@@ -46,6 +55,22 @@ fn split_sections(text: &str) -> Vec<DocumentSection> {
     }
     all.push(section);
     all
+}
+
+fn split_cells(line: &str) -> impl Iterator<Item = &str> {
+    let inside = line.strip_prefix('|').unwrap_or(line);
+    inside.strip_suffix('|').unwrap_or(inside).split('|').map(str::trim)
+}
+
+/// Adds `line` to `table`, unless it is the rule below the titles. A longer row adds columns.
+fn add_row(table: &mut Table, line: &str) {
+    if line.chars().all(|it| "|-: ".contains(it)) {
+        return;
+    }
+    table.rows.push(split_cells(line).map(DocumentCell::new).collect());
+    let width = table.rows.iter().map(Vec::len).fold(table.columns.len(), usize::max);
+    table.columns.extend(columns(&vec![("", 1, CellAlign::Start); width - table.columns.len()]));
+    table.rows.iter_mut().for_each(|it| it.resize(width, DocumentCell::default()));
 }
 
 /// Returns the number of marks and the title, if `line` is a heading. “#1 priority” is none.
@@ -73,5 +98,16 @@ mod tests {
             Block::List(vec!["Fire".to_owned(), "Lifts".to_owned()]),
         ];
         assert_eq!(sections[1].blocks, expected);
+    }
+
+    #[test]
+    fn a_table_keeps_every_cell() {
+        let sections =
+            split_sections("| Site | Day |\n|---|--:|\n| **Elm** | 12 | by night |\n| Oak |");
+        let [Block::Table(table)] = sections[0].blocks.as_slice() else { panic!("{sections:?}") };
+        let rows: Vec<Vec<String>> =
+            table.rows.iter().map(|row| row.iter().map(DocumentCell::text).collect()).collect();
+        assert_eq!(rows, [["Elm", "12", "by night"], ["Oak", "", ""]]);
+        assert_eq!(table.columns.len(), 3);
     }
 }

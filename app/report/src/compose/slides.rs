@@ -187,6 +187,9 @@ fn finding_slides(brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
     let notes = unfixed.flat_map(|it| [vec![it.heading(), it.statement()], it.details()].concat());
     let title = if page.status.is_empty() { tr!("brief-field-planned") } else { &page.status };
     let mut slides = row_slides(tr!("brief-findings"), title, &rows, notes.collect());
+    for slide in slides.iter_mut().skip(1) {
+        tr!("board-also-open").clone_into(&mut slide.title);
+    }
     // Without a fix, no other slide need say that nothing was fixed.
     if let Some(last) = slides.last_mut().filter(|_| page.fixed.entries.is_empty()) {
         last.footnote.clone_from(&page.fixed.heading);
@@ -196,9 +199,7 @@ fn finding_slides(brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
 
 fn paragraph_row(it: PageParagraph) -> PrintedRow {
     let label = it.lead.trim_end_matches([':', '.']).to_owned();
-    // The text of the further findings has their cost too.
-    let text = if it.entries.join("; ") == it.text { it.entries.join("\n") } else { it.text };
-    PrintedRow { label, text, ..PrintedRow::default() }
+    PrintedRow { label, text: it.entries.join("\n"), ..PrintedRow::default() }
 }
 
 /// Returns as many slides as `rows` need. The first has the `notes`.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use egui::Ui;
 use muster_base::ids::{NodeId, ReviewId};
 use muster_core::{
-    result::justifications::{controls, justification, justify},
+    result::justifications::{controls, is_excluded, justification, justify},
     text::{i18n::tr, labels},
     use_case::Saved,
 };
@@ -48,12 +48,18 @@ pub(super) fn ui(
         for control in controls(framework) {
             let stored = justification(workspace, review, &control.id);
             let mut reason = typed.get(&control.id).unwrap_or(&stored).clone();
-            if fill && reason.trim().is_empty() {
+            let is_excluded = is_excluded(review, &control.id);
+            if fill && !is_excluded && reason.trim().is_empty() {
                 reason.clone_from(common);
             }
             let subject = labels::question_subject(framework, control);
             ui.columns_const(|[left, right]| {
                 text::body(left, &subject);
+                text::optional(
+                    left,
+                    text::small,
+                    if is_excluded { tr!("agree-not-applicable") } else { "" },
+                );
                 field::bare(right, &subject, "", right.available_width(), &mut reason);
             });
             if reason == stored {

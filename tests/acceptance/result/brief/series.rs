@@ -201,7 +201,8 @@ fn a_check_outranks_claims_and_decisions_and_the_report_says_what_was_examined()
             "1 is higher and 0 lower.",
             "Checked again: +0.1.",
             "Fixed since ",
-            ":** Backup and restore: It took two hours",
+            ":** Backup and restore, retested",
+            "It took two hours.",
         ],
     );
     assert_says(&ana.ok(&["check", "T5", "--clear"]), &["The restore failed."]);
@@ -382,7 +383,7 @@ fn featured_and_published_figures_stand_beside_the_own_answers() {
     repeat_review(&ana, "H2", &["Ben"]);
     ana.ok(&["answer", "S10", "30", "--for", "Ben"]);
     let report = report(&ana, &[]).replace('\u{a0}', " ");
-    assert_says(&report, &["30 %, after 20 % in H1", "understaffed: 59 % · AlertMedia"]);
+    assert_says(&report, &["30 %, after 20 % in H1", "43 days · Verizon"]);
 }
 
 #[test]

@@ -123,6 +123,7 @@ fn a_person_alone_need_not_agree_with_herself_on_an_exclusion() {
 fn the_reasons_of_the_statement_are_typed_without_agreements_and_last() {
     let (_folder, ana) = start_review("iso-27001-2022");
     answer_all(&ana, "iso-27001-2022", "me", 2);
+    ana.ok(&["answer", "A.7.1", "--na", "We have no premises."]);
     let justify = |reason| ana.run(&["review", "edit", "--justification", reason]).code;
     assert_eq!(
         ["A.8.13=Our insurer asks.", "all=See the risk register.", "Cl.4.1=No."].map(justify),
@@ -133,5 +134,5 @@ fn the_reasons_of_the_statement_are_typed_without_agreements_and_last() {
     answer_all(&ana, "iso-27001-2022", "me", 2);
     let report = ana.report();
     assert_has(&report, &["**Review**: H2", "| Yes | Our insurer asks. |"]);
-    assert_eq!(report.matches("| See the risk register. |").count(), 92);
+    assert_eq!(report.matches("| See the risk register. |").count(), 91);
 }

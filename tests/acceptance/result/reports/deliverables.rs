@@ -299,7 +299,7 @@ fn the_report_lists_participants_and_every_value_with_its_whole() {
         &report,
         &[
             "**Participants**: Özlem; Paul, Head of IT\n",
-            "by 2 of 4 people · 38 of 46 questions rated, 1 not applicable, 7 unanswered or not known",
+            "2 of 3 people · 38 of 46 questions rated, 1 not applicable, 7 unanswered or not known",
             "open: members could read every answer",
             "Draft: the review isn't finished",
             &format!("with the fingerprint {}.", result["fingerprint"].as_str().unwrap()),
@@ -308,7 +308,7 @@ fn the_report_lists_participants_and_every_value_with_its_whole() {
     assert_lacks(&report, &["Silent"]);
     assert_has(
         &page_and_slides(&ana),
-        &["by 2 of 4 people · 38 of 46 questions rated, 1 not applicable, 7 unanswered"],
+        &["2 of 3 people · 38 of 46 questions rated, 1 not applicable, 7 unanswered"],
     );
     ana.ok(&["review", "finish", "--yes"]);
     assert_lacks(&ana.report(), &["Draft:"]);

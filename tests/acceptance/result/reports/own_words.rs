@@ -38,7 +38,7 @@ fn a_finding_has_no_formula_and_no_action_that_repeats_it() {
 
 #[test]
 fn every_critical_finding_has_a_row_and_every_output_has_her_sentences_whole() {
-    let (_folder, ana) = review_with(&[("Paul", 3)]);
+    let (folder, ana) = review_with(&[("Paul", 3)]);
     let consequence =
         "A resident could be harmed, or leave unnoticed at night, ".repeat(6) + "alone.";
     for number in 1..=6 {
@@ -60,6 +60,10 @@ fn every_critical_finding_has_a_row_and_every_output_has_her_sentences_whole() {
         assert_has(&text, &["house 6", summary.trim()]);
         assert_lacks(&text, &["…"]);
     }
+    assert_has(
+        &ana.ok(&["report", folder.path().join("board.pdf").to_str().unwrap()]),
+        &["2 pages"],
+    );
     assert_eq!(ana.ok(&["result"]).matches("Critical  Strangers").count(), 6);
 }
 
@@ -166,7 +170,7 @@ fn a_fixed_finding_keeps_its_sheet_with_an_upright_photo_and_the_package_has_eac
     // The start of the frame has 8 bits for a sample, and then the height and the width.
     assert!(has(&photo, &[8, 0, 16, 0, 8, 3]) && has(TURNED, &[8, 0, 8, 0, 16, 3]));
     assert!(has(TURNED, b"secret spot") && !has(&photo, b"secret spot") && !has(&photo, b"Exif"));
-    assert_has(&export(&ana, "docx", &[]), &["image/jpeg", "door.jpg · "]);
+    assert_has(&export(&ana, "docx", &[]), &["image/jpeg", " · door.jpg"]);
 
     let files = ana.json(&["report", &path("audit.zip")])["files"].to_string();
     assert_eq!((files.matches("door").count(), files.matches("torn").count()), (1, 1), "{files}");

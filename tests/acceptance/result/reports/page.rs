@@ -53,7 +53,7 @@ fn the_facilitators_next_step_shows_until_an_action_is_planned() {
 }
 
 #[test]
-fn a_fixed_finding_is_named_without_its_complaint_and_a_correction_says_so() {
+fn a_fixed_finding_is_quoted_and_a_correction_says_so() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["finding", "edit", "1", "--title", "The gate is open"]);
     ana.ok(&["review", "finish", "--yes"]);
@@ -61,8 +61,8 @@ fn a_fixed_finding_is_named_without_its_complaint_and_a_correction_says_so() {
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["finding", "edit", "1", "--state", "fixed"]);
     for text in [ana.page(), export(&ana, "pptx", &[])] {
-        assert_has(&text, &["Fixed since ", ", 1 of ", "Corrected on "]);
-        assert_lacks(&text, &["The gate is open"]);
+        assert_has(&text, &["Fixed since ", ", 1 of ", "“The gate is open”", "Corrected on "]);
+        assert_lacks(&text.replace("“The gate is open”", ""), &["The gate is open"]);
     }
 }
 

@@ -70,7 +70,9 @@ fn every_relationship_of_a_presentation_leads_to_a_part_with_a_content_type() {
 fn answer_staffing(sample: &mut SampleReview, option: &str) {
     let questions = ["staffing.roles", "staffing.capacity", "staffing.skills"];
     let answers = questions.map(|it| (node_id(it), Some(answer(level(option), "")))).into();
+    sample.sync();
     sample.edit(SECOND, Edit::Answer { review: sample.review, answers });
+    sample.sync();
 }
 
 #[test]
@@ -94,18 +96,14 @@ fn a_text_that_is_too_long_for_a_slide_is_complete_in_its_notes() {
     let mut sample = SampleReview::new(Secrecy::Open);
     let snapshot = sample.snapshot(FOUNDER);
     let assessment = snapshot.reviews[&sample.review].assessment;
-    let owner = format!("{}the end", "the keepers of the lamps on the pier, ".repeat(5));
-    let title = format!("Replace a lamp{}", " and another".repeat(15));
-    let entries = (10..16).flat_map(|id| {
-        let owner = Some(ActionAssignee::Named(owner.clone()));
-        let entries = [ActionEntry::Title(title.clone()), ActionEntry::Owner(owner)];
-        entries.map(|it| (ActionId::from_bytes([id; 16]), it))
-    });
-    sample.edit(FOUNDER, Edit::Plan { assessment, entries: entries.collect() });
+    let text = format!("{}the end", "the keepers of the lamps on the pier, ".repeat(150));
+    let value = Some(JudgementValue::Summary { text: text.clone(), about: String::new() });
+    let settings = vec![Setting::Judgement { key: JudgementKey::Summary, value }];
+    sample.edit(FOUNDER, Edit::Set { assessment, review: Some(sample.review), settings });
     let files = presentation(&mut sample, &ReportOptions::default());
-    let (slide, notes) = slide_with(&files, "Plan and cost");
+    let (slide, notes) = slide_with(&files, "the keepers");
     assert!(slide.contains('…') && !slide.contains("the end"), "{slide}");
-    assert!(notes.contains(&owner), "{notes}");
+    assert!(notes.contains(&text), "{notes}");
 }
 
 #[test]

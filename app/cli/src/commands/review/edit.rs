@@ -52,10 +52,10 @@ pub(crate) struct Args {
     #[arg(long, value_name = "DIMENSION=TEXT", group = "change")]
     paragraph: Vec<String>,
     /// The reason for a control in the Statement of Applicability; can be repeated. For a theme or
-    /// `all`, it goes to the controls that have none
+    /// `all`, it goes to the controls that apply and have none
     #[arg(long, value_name = "CONTROL=TEXT", group = "change")]
     justification: Vec<String>,
-    /// Text file with your own sections of the report; each heading begins with #. Later reviews
+    /// Text file with your own sections of the report; each heading begins with #. It may have lists and tables, as in Markdown. Later reviews
     /// keep them, and an empty file removes them
     #[arg(long, value_name = "FILE", group = "change")]
     sections: Option<PathBuf>,
@@ -166,8 +166,9 @@ fn parse_justifications(
         for control in controls {
             if node.is_some_and(|it| it.id == control.id) {
                 reasons.insert(control.id.clone(), text.to_owned());
-            } else if justifications::justification(context.workspace(), review, &control.id)
-                .is_empty()
+            } else if !justifications::is_excluded(review, &control.id)
+                && justifications::justification(context.workspace(), review, &control.id)
+                    .is_empty()
             {
                 reasons.entry(control.id.clone()).or_insert_with(|| text.to_owned());
             }

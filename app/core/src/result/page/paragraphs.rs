@@ -37,9 +37,9 @@ impl PageParagraph {
 
     /// Names up to `most` entries of `list`; `None` if it has no heading.
     fn of_list(list: &PageList, most: usize) -> Option<Self> {
-        let describe = |it: &PageEntry| match (it.text.trim_end_matches('.'), it.cost.as_str()) {
-            (text, "") => text.to_owned(),
-            (text, cost) => format!("{text} ({cost})"),
+        let describe = |it: &PageEntry| {
+            let name = if it.name.is_empty() { &it.text } else { &it.name };
+            with_remarks(name.trim_end_matches('.'), &[&it.cost])
         };
         let mut entries: Vec<String> = list.entries.iter().take(most).map(describe).collect();
         let rest = list.entries.len() - entries.len();
@@ -101,24 +101,24 @@ impl BoardSummary {
         lists.filter_map(|it| PageParagraph::of_list(it, NAMED)).collect()
     }
 
-    /// Names the findings and the delayed actions that have no row, and counts the rest. It has the
-    /// cost of all, so that the total adds up.
+    /// Names the findings and the delayed actions that have no row, and counts the rest. Each has its
+    /// cost, so that the total adds up.
     fn name_further_items(&self) -> Option<PageParagraph> {
         let rest = self.open.get(self.rows().len()..).filter(|it| !it.is_empty())?;
         // Findings come first in `open`, and then the delayed actions.
         let notable = rest.iter().filter(|it| it.finding.is_some() || !it.delay.is_empty());
         let (named, counted) = rest.split_at(notable.count().min(NAMED));
         let mut entries: Vec<String> = named.iter().map(name_item).collect();
-        match (counted.len(), counted.iter().filter(|it| !it.delay.is_empty()).count()) {
-            (0, _) => {}
-            (n, _) if named.is_empty() => entries.push(tr!("board-n-actions", n = n)),
-            (n, 0) => entries.push(tr!("board-more", n = n)),
-            (n, late) => entries.push(tr!("board-more-late", n = n, late = late)),
-        }
-        let mut paragraph = PageParagraph::new(format!("{}:", tr!("board-also-open")), entries);
-        let cost = format_sums(&CostTotal::new(rest.iter().flat_map(|it| &it.sums).map(Some)));
-        paragraph.text = join_filled(&[&paragraph.text, &cost], " · ");
-        Some(paragraph)
+        let count = match (counted.len(), counted.iter().filter(|it| !it.delay.is_empty()).count())
+        {
+            (0, _) => None,
+            (n, _) if named.is_empty() => Some(tr!("board-n-actions", n = n)),
+            (n, 0) => Some(tr!("board-more", n = n)),
+            (n, late) => Some(tr!("board-more-late", n = n, late = late)),
+        };
+        let cost = format_sums(&CostTotal::new(counted.iter().flat_map(|it| &it.sums).map(Some)));
+        entries.extend(count.map(|it| with_remarks(&it, &[&cost])));
+        Some(PageParagraph::new(format!("{}:", tr!("board-also-open")), entries))
     }
 }
 
@@ -126,8 +126,12 @@ fn name_item(item: &OpenItem) -> String {
     let severity = item.severity.map_or_default(|it| labels::severity(it).to_lowercase());
     let accepted =
         if item.state == Some(FindingState::Accepted) { tr!("brief-state-accepted") } else { "" };
-    match join_filled(&[&severity, accepted, &item.delay], ", ").as_str() {
-        "" => item.title.clone(),
-        remarks => format!("{} ({remarks})", item.title),
+    with_remarks(&item.title, &[&severity, accepted, &item.delay, &item.cost])
+}
+
+fn with_remarks(text: &str, remarks: &[&str]) -> String {
+    match join_filled(remarks, ", ").as_str() {
+        "" => text.to_owned(),
+        remarks => format!("{text} ({remarks})"),
     }
 }
