@@ -174,14 +174,15 @@ fn change_slides(brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
     if lists.iter().all(|it| it.entries.is_empty()) {
         return Vec::new();
     }
-    let rows = [page.changes(), page.achievements()].into_iter().flatten().map(paragraph_row);
+    let rows =
+        [page.changes(), page.achievements()].into_iter().flatten().map(|it| paragraph_row(&it));
     let notes = to_lines(brief.change.iter().chain(&brief.since));
     row_slides(tr!("slides-change"), tr!("brief-since"), &rows.collect::<Vec<_>>(), notes)
 }
 
 /// Shows the rows of the board summary, and the paragraphs below them.
 fn finding_slides(brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
-    let rest = [page.rest(), page.revisions()].into_iter().flatten().map(paragraph_row);
+    let rest = [page.rest(), page.revisions()].into_iter().flatten().map(|it| paragraph_row(&it));
     let rows: Vec<_> = page.rows().iter().map(PrintedRow::new).chain(rest).collect();
     let unfixed = brief.findings.iter().filter(|it| it.state != FindingState::Fixed);
     let notes = unfixed.flat_map(|it| [vec![it.heading(), it.statement()], it.details()].concat());
@@ -197,7 +198,7 @@ fn finding_slides(brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
     slides
 }
 
-fn paragraph_row(it: PageParagraph) -> PrintedRow {
+fn paragraph_row(it: &PageParagraph) -> PrintedRow {
     let label = it.lead.trim_end_matches([':', '.']).to_owned();
     PrintedRow { label, text: it.entries.join("\n"), ..PrintedRow::default() }
 }
