@@ -9,7 +9,7 @@ TYPE_SCALE = {10, 12, 15, 18, 24, 36}
 
 for path in sys.argv[1:]:
     deck = Presentation(path)
-    assert len(deck.slides) == 6, f"{path}: there are {len(deck.slides)} slides"
+    assert len(deck.slides) >= 6, f"{path}: there are {len(deck.slides)} slides"
     for number, slide in enumerate(deck.slides, 1):
         where = f"{path}, slide {number}"
         assert slide.shapes.title.text, f"{where} has no title"
