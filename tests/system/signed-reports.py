@@ -100,7 +100,7 @@ def story():
     run("review", "edit", "--summary", "The doors are safe now.", "--decision", "Approve the higher cost of backups.")
     update = save("april")
     for text in update:
-        says(text, "Update of 14 April 2027", "not signed", "The doors are safe", "All 23 doors", "Withdrawn since signing", but_not=["Signed on 27"])
+        says(text, "Update of 14 April 2027", "not signed", "The doors are safe", "dementia unit”, retested", "Withdrawn since signing", but_not=["Signed on 27"])
 
     turn_to("2027-07-12")
     run("review", "open")

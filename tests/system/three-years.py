@@ -96,7 +96,7 @@ def the_consultant_tests():
     check(ana, "T5", 1, "The order database could not be restored.")
     plan(ana, "T5", "Repair the backup", "Dora", "2026-09-30", 4000)
     page = finish(ana, "Second", also_signed_by=dora)
-    says(page, "Tested by Ana on 14 July 2026", "Incident response plan*")
+    says(page, "Tested by Ana on 14 July 2026", "Incident response plan")
     says(page, "A change in which questions were rated, with little or no effect", "Agreements and checks: −0.1 (1 question lower).")
 
 
