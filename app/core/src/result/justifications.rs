@@ -25,7 +25,9 @@ pub fn controls(framework: &Framework) -> Vec<&Node> {
 /// of an imported table, or of a lead who excluded it alone. It is empty if there is none.
 pub fn justification(workspace: &Workspace, review: &Review, control: &NodeId) -> String {
     let typed = review.settings.judged_text(&JudgementKey::Justification(control.clone()));
+    // A typed reason says why the control applies, and outlasts a later exclusion.
     typed
+        .filter(|_| !is_excluded(review, control))
         .map(str::to_owned)
         .or_else(|| agreed_reason(review, control))
         .or_else(|| imported_reason(review, control))
@@ -33,7 +35,7 @@ pub fn justification(workspace: &Workspace, review: &Review, control: &NodeId) -
         .unwrap_or_default()
 }
 
-/// Returns whether `control` doesn't apply. A reason for many controls can't explain that.
+/// Returns whether `control` doesn't apply. Its reason is then that of the exclusion.
 pub fn is_excluded(review: &Review, control: &NodeId) -> bool {
     let outcome = review.result.as_ref().and_then(|it| it.questions.get(control));
     outcome.is_some_and(|it| it.value == QuestionValue::NotApplicable)

@@ -60,7 +60,11 @@ pub(super) fn ui(
                     text::small,
                     if is_excluded { tr!("agree-not-applicable") } else { "" },
                 );
-                field::bare(right, &subject, "", right.available_width(), &mut reason);
+                if is_excluded {
+                    text::body(right, &stored);
+                } else {
+                    field::bare(right, &subject, "", right.available_width(), &mut reason);
+                }
             });
             if reason == stored {
                 typed.remove(&control.id);

@@ -1,7 +1,7 @@
 //! Finishing a review in one step: submitting, revealing, closing and signing.
 
 use muster_base::ids::ReviewId;
-use muster_scoring::{answer::judgement::JudgementKey, framework::Framework, score::result_mark};
+use muster_scoring::{framework::Framework, score::result_mark};
 
 use super::{
     SubmitAnswers,
@@ -101,7 +101,6 @@ fn unsettled_question(
             && !agreed.contains_key(&it.question)
             && review.check_of(&it.question).is_none()
             && workspace.own_exclusion_reason(review, &it.question).is_none()
-            && review.settings.judged(&JudgementKey::Justification(it.question.clone())).is_none()
     });
     if review.hides_answers() {
         return disputed.next().map(|_| Caution::SkipsDiscussion);

@@ -129,6 +129,9 @@ fn the_reasons_of_the_statement_are_typed_without_agreements_and_last() {
         ["A.8.13=Our insurer asks.", "all=See the risk register.", "Cl.4.1=No."].map(justify),
         [0, 0, 2]
     );
+    ana.ok(&["answer", "A.8.13", "--na", "We keep no data."]);
+    assert_has(&ana.report(), &["| No | We keep no data. |"]);
+    assert_eq!(justify("A.8.13=Too late."), 2);
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "open", "H2"]);
     answer_all(&ana, "iso-27001-2022", "me", 2);
