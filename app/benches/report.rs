@@ -100,7 +100,7 @@ fn measure_view(source: ReportSource<'_>) {
     let inputs = review.inputs.as_ref().unwrap();
     let firmness = median_duration(|| Firmness::new(framework, inputs));
     let disagreements = median_duration(|| disagreement::find_disagreements(framework, inputs));
-    let brief = median_duration(|| Brief::new(workspace, review).unwrap());
+    let brief = median_duration(|| Brief::new(workspace, review, review.as_of).unwrap());
     let title = "view of the result";
     let total = firmness + disagreements + brief;
     println!(

@@ -22,7 +22,7 @@ headline:
   text:
     en: "{score} % of the applicable controls are implemented, and the status is “{tier}”"
   note:
-    en: "The percentage covers Annex A. Certification also needs the management system of clauses 4 to 10, which has its own score."
+    en: "The percentage covers the controls of Annex A, and not clauses 4 to 10."
 statement_of_applicability: true
 
 scales:

@@ -11,13 +11,16 @@
   body
 }
 
-#let severity(it) = box(
-  fill: rgb(it.fill),
-  radius: 7pt,
-  inset: (x: 6pt),
-  outset: (y: 3pt),
-  text(fill: rgb(it.ink), size: 9pt, top-edge: "cap-height", bottom-edge: "baseline", it.label),
-)
+#let input = json("report.json")
+#let data = input.document
+
+// The label of a severity; for `none`, that of a fixed finding.
+#let severity(key) = {
+  let (label, (fill, ink)) = input.badges.find(it => it.first() == key).last()
+  box(fill: rgb(fill), radius: 7pt, inset: (x: 6pt), outset: (y: 3pt), text(fill: rgb(ink), size: 9pt, top-edge: "cap-height", bottom-edge: "baseline", label))
+}
+
+#let a-chart(it) = image(bytes(it.svg), format: "svg", alt: it.alt, width: calc.min(it.width * 0.75, 482) * 1pt)
 
 #let line-of(words, ..style) = if words != "" { par(text(..style, words)) }
 
@@ -51,7 +54,7 @@
 // Whether a text is too long to be kept on one page.
 #let is-long(texts) = texts.map(it => it.len() + 60 * it.split("\n").len()).sum(default: 0) > 1800
 
-#let open-rows(it, severities) = {
+#let open-rows(it) = {
   block(sticky: true, below: 4pt, grid(columns: (1fr, auto), align: bottom, caption(it.open_heading), text(fill: muted, it.total)))
   set text(size: 9pt)
   let has-cost = it.rows.any(row => row.cost != ("", ""))
@@ -60,10 +63,11 @@
     if value != "" and warning != "" { " · " }
     text(fill: alert, warning)
   }
-  for row in it.rows {
-    block(width: 100%, spacing: 0pt, stroke: (top: 0.5pt + hair), inset: (y: 4pt), breakable: is-long((row.text, ..row.work)), grid(
+  for (nth, row) in it.rows.enumerate(start: 1) {
+    // A second sheet has more than the footnote.
+    block(width: 100%, spacing: 0pt, sticky: nth == it.rows.len(), stroke: (top: 0.5pt + hair), inset: (y: 4pt), breakable: is-long((row.text, ..row.work)), grid(
       columns: (54pt, 1fr),
-      if row.severity != none { pad(top: 3pt, severity(severities.at(row.severity))) } else { line-of(row.label, fill: muted) },
+      if row.severity != none { pad(top: 3pt, severity(row.severity)) } else { line-of(row.label, fill: muted) },
       {
         // A long remark takes a second line, and leaves the title its room.
         let side(pair, least) = context box(width: calc.min(calc.max(measure(warned(pair)).width + 1pt, least), 165pt), par(warned(pair)))
@@ -79,19 +83,17 @@
       },
     ))
   }
-  if it.below_rows.len() > 0 { line(length: 100%, stroke: 0.5pt + hair) }
 }
 
-#let board-page(data) = {
-  let it = data.page
+#let board-page(it) = {
   set text(size: 9pt, top-edge: 1.02em, bottom-edge: -0.3em)
   set par(leading: 0pt, spacing: 0pt)
   show heading: it => block(spacing: 0pt, text(size: 11pt, it.body))
   // The parts share a little of the room that is left.
   let gap = { v(9pt); v(0.1fr) }
 
-  if data.logo != none {
-    block(width: 100%, below: 10pt, align(right, image(data.logo, alt: data.labels.logo, height: 9mm)))
+  if input.logo != none {
+    block(width: 100%, below: 10pt, align(right, image(input.logo, alt: input.labels.logo, height: 9mm)))
   }
   grid(columns: (280pt, 1fr), column-gutter: 12pt, align: (left, right), ..it.head.map(text.with(size: 9pt, fill: muted)))
   v(8pt)
@@ -102,9 +104,7 @@
   gap
   let scores = {
     caption(it.scores.heading)
-    if data.chart != none {
-      block(above: 5pt, image(bytes(data.chart.svg), format: "svg", alt: data.chart.alt, width: data.chart.width * 0.75pt))
-    }
+    if it.chart != none { block(above: 5pt, a-chart(it.chart)) }
     line-of(it.scores.more, size: 9pt, fill: muted)
   }
   if it.essentials.heading == "" { scores } else if it.scores.heading == "" { marked-list(it.essentials) } else {
@@ -113,8 +113,10 @@
   v(3pt)
   v(0.05fr)
   paragraphs(it.above_rows, 2pt)
-  if it.rows.len() > 0 { gap; open-rows(it, data.severities) }
-  paragraphs(it.below_rows, 4pt)
+  if it.rows.len() > 0 { gap; open-rows(it) }
+  if it.below_rows != () {
+    block(width: 100%, spacing: 0pt, sticky: true, stroke: if it.rows != () { (top: 0.5pt + hair) }, paragraphs(it.below_rows, 4pt))
+  }
   v(8pt)
   v(1fr)
   block(width: 100%, stroke: (top: 0.5pt + hair), inset: (top: 6pt), breakable: false, {

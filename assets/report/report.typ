@@ -1,14 +1,12 @@
 // The pages of a report; it continues page.typ. All words come from report.json and are never read as markup.
 
-#let data = json("report.json")
-#let warm = rgb("#fbf2dd")
 #let warm-ink = rgb("#7a5200")
 
 #set document(
   title: data.title + " · " + data.subtitle,
-  date: datetime(year: data.date.at(0), month: data.date.at(1), day: data.date.at(2)),
+  date: datetime(year: input.date.at(0), month: input.date.at(1), day: input.date.at(2)),
 )
-#set text(font: "Inter", size: 9.5pt, fill: ink, lang: data.language, hyphenate: false)
+#set text(font: "Inter", size: 9.5pt, fill: ink, lang: input.language, hyphenate: false)
 #set par(leading: 0.62em, spacing: 0.95em)
 #set list(indent: 0pt, body-indent: 6pt, spacing: 0.75em, marker: text(fill: accent)[•])
 
@@ -50,14 +48,14 @@
   h(2.5pt)
 }
 
-#let a-line(it) = {
-  if it.style == "severity" { severity(it.detail) }
-  else if it.style == "level" { pips(it.detail) + it.text }
-  else if it.style == "strong" { text(weight: 600, it.text) }
-  else if it.style == "muted" { text(fill: muted, size: 0.93em, it.text) }
-  else if it.style == "advice" { text(fill: accent, it.text) }
-  else if it.style == "alert" { text(fill: alert, size: 0.93em, it.text) }
-  else { it.text }
+#let a-line((style, words)) = {
+  if style.kind == "severity" { severity(style.content) }
+  else if style.kind == "level" { pips(style.content) + words }
+  else if style.kind == "strong" { text(weight: 600, words) }
+  else if style.kind == "muted" { text(fill: muted, size: 0.93em, words) }
+  else if style.kind == "advice" { text(fill: accent, words) }
+  else if style.kind == "alert" { text(fill: alert, size: 0.93em, words) }
+  else { words }
 }
 
 #let facts(all, width: 38mm) = table(
@@ -78,8 +76,9 @@
   set par(leading: 0.55em)
   show table.cell.where(y: 0): set text(fill: muted, size: 7.8pt)
   let last = it.columns.len() - 1
-  let a-row(row) = {
-    let breakable = row.any(cell => is-long(cell.map(line => line.text)))
+  let a-row(cells) = {
+    let row = cells.map(cell => cell.lines)
+    let breakable = row.any(cell => is-long(cell.map(line => line.last())))
     // A step that no one has planned takes the room of owner, date and cost.
     let span = if row.len() > 3 and row.slice(2).all(cell => cell == ()) { row.len() - 1 } else { 1 }
     row.slice(0, row.len() + 1 - span).enumerate().map(((x, cell)) => table.cell(
@@ -103,7 +102,7 @@
   above: 10pt,
   stroke: (top: 0.5pt + hair),
   inset: (top: 11pt),
-  breakable: it.photos.len() > 2 or is-long(it.fields.map(field => field.at(1))),
+  breakable: it.fields.map(field => field.photos.len()).sum(default: 0) > 2 or is-long(it.fields.map(field => field.text)),
   {
     block(sticky: true, below: 6pt, grid(
       columns: (1fr, auto),
@@ -113,16 +112,12 @@
       text(size: 8pt, fill: muted, it.reference),
     ))
     set text(size: 9pt)
-    let (seen, rest) = (it.fields.slice(0, it.photos_after), it.fields.slice(it.photos_after))
     set block(spacing: 0pt)
-    if seen.len() > 0 { facts(seen, width: 32mm) }
-    if it.photos.len() > 0 {
-      pad(left: 32mm, y: 4pt, grid(columns: (1fr, 1fr), gutter: 8pt, ..it.photos.map(photo => block(breakable: false, {
-        image(photo.file, alt: photo.caption, width: photo.width * 0.75pt)
-        block(above: 4pt, text(size: 8pt, fill: muted, photo.caption))
-      }))))
+    for field in it.fields {
+      facts(((field.label, field.text),), width: 36mm)
+      let photos = field.photos.map(photo => image(photo.path, alt: photo.name, width: photo.size.first() * 0.75pt))
+      if photos != () { pad(left: 36mm, y: 4pt, grid(columns: (1fr, 1fr), gutter: 4pt, ..photos)) }
     }
-    if rest.len() > 0 { facts(rest, width: 32mm) }
   },
 )
 
@@ -137,42 +132,27 @@
   text(size: 9pt, text(weight: 600, lead) + " " + words),
 )
 
-#let note(words) = block(
-  width: 100%,
-  fill: warm,
-  radius: 4pt,
-  inset: (x: 9pt, y: 7pt),
-  above: 8pt,
-  below: 8pt,
-  text(fill: warm-ink, words),
-)
-
 #let signatures(all) = for (n, it) in all.enumerate() {
   block(above: 28pt, sticky: n + 2 == all.len(), breakable: false, grid(
     columns: (1fr, 1fr, 32mm),
     column-gutter: 12pt,
     row-gutter: 4pt,
     line(length: 100%, stroke: 0.6pt + ink), line(length: 100%, stroke: 0.6pt + ink), line(length: 100%, stroke: 0.6pt + ink),
-    ..(it + ": " + data.labels.name, data.labels.signature, data.labels.date).map(word => text(size: 8pt, fill: muted, word)),
+    ..(it + ": " + input.labels.name, input.labels.signature, input.labels.date).map(word => text(size: 8pt, fill: muted, word)),
   ))
 }
 
-#let a-chart(it) = image(bytes(it.svg), format: "svg", alt: it.alt, width: calc.min(it.width * 0.75, 482) * 1pt)
-
-#let a-block(it) = {
-  if it.kind == "heading" { titled(2, 11pt, 15pt, 7pt, false, it.text) }
-  else if it.kind == "text" { par(it.text) }
-  else if it.kind == "note" { note(it.text) }
-  else if it.kind == "callout" { callout(it.items) }
-  else if it.kind == "list" { list(..it.items) }
-  else if it.kind == "facts" { set text(size: 8.6pt); set par(leading: 0.55em); facts(it.items, width: 36mm) }
-  else if it.kind == "aside" { par(text(size: 8.6pt, fill: muted, it.text)) }
-  else if it.kind == "finding" { a-finding(it) }
-  else if it.kind == "table" { a-table(it) }
-  else if it.kind == "chart" {
-    block(above: 10pt, below: 12pt, breakable: false, a-chart(it))
-  }
-  else if it.kind == "signatures" { signatures(it.items) }
+#let a-block((kind, content)) = {
+  if kind == "heading" { titled(2, 11pt, 15pt, 7pt, false, content) }
+  else if kind == "text" { par(content) }
+  else if kind == "callout" { callout(content) }
+  else if kind == "list" { list(..content) }
+  else if kind == "facts" { set text(size: 8.6pt); set par(leading: 0.55em); facts(content, width: 36mm) }
+  else if kind == "aside" { par(text(size: 8.6pt, fill: muted, content)) }
+  else if kind == "finding" { a-finding(content) }
+  else if kind == "table" { a-table(content) }
+  else if kind == "chart" { block(above: 10pt, below: 12pt, breakable: false, a-chart(content)) }
+  else if kind == "signatures" { signatures(content) }
 }
 
 #let cover(it) = {
@@ -202,7 +182,7 @@
     grid(columns: (1.5fr, 1fr), column-gutter: 14mm, outline(title: none, depth: 1), {
       v(6.5pt)
       for (label, value) in it.facts { block(below: 14pt, text(fill: muted, label) + linebreak() + value) }
-      if data.logo != none { image(data.logo, alt: data.labels.logo, width: 45mm, height: 16mm, fit: "contain") }
+      if input.logo != none { image(input.logo, alt: input.labels.logo, width: 45mm, height: 16mm, fit: "contain") }
     })
   }
   page(header: none, footer: running, background: place(top, rect(width: 100%, height: height, fill: rgb("#162353"))), content)
@@ -211,28 +191,28 @@
 #if data.cover != none { cover(data.cover) }
 
 #page(
-  margin: (x: 17mm, top: 18mm, bottom: 16mm),
+  margin: (x: 15mm, top: 15mm, bottom: 13mm),
   header: align(if data.cover == none { left } else { right }, box(width: if data.cover == none { 100% } else { 75% }, text(size: 9pt, fill: warm-ink, weight: 600, data.page.notice))),
   footer: context if data.cover == none and counter(page).final().first() > 1 {
     align(right, text(size: 8pt, fill: muted, counter(page).display("1 / 1", both: true)))
   },
-  if data.cover == none { board-page(data) } else {
+  if data.cover == none { board-page(data.page) } else {
     // The page is full, so its heading stands in the margin.
-    place(top + left, dy: -8mm, titled(1, 11pt, 0pt, 0pt, true, data.labels.summary))
+    place(top + left, dy: -7mm, titled(1, 11pt, 0pt, 0pt, true, input.labels.summary))
     set heading(offset: 1)
-    board-page(data)
+    board-page(data.page)
   },
 )
 
 #let a-section(section) = {
-  let heading = titled(1, 17pt, 0pt, 0pt, true, section.title)
+  let heading = titled(1, 17pt, 0pt, 0pt, true, section.heading)
   block(above: 0pt, below: 13pt, sticky: true, if section.gauge == none { heading } else {
     grid(columns: (1fr, auto), column-gutter: 10pt, align: horizon, heading, a-chart(section.gauge))
   })
   let kinds = (..section.blocks.map(it => it.kind), "heading")
   for (n, it) in section.blocks.enumerate() {
     // A short text stays on the page of the table, list or signatures that it introduces.
-    let introduces = it.kind == "text" and it.text.len() < 400 and kinds.at(n + 1) not in ("heading", "text")
+    let introduces = it.kind == "text" and it.content.len() < 400 and kinds.at(n + 1) not in ("heading", "text")
     if introduces { block(sticky: true, below: 11pt, a-block(it)) } else { a-block(it) }
   }
 }

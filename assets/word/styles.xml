@@ -66,11 +66,6 @@
     <w:pPr><w:spacing w:before="0" w:after="20"/></w:pPr>
     <w:rPr><w:color w:val="60646B"/><w:sz w:val="18"/></w:rPr>
   </w:style>
-  <w:style w:type="paragraph" w:customStyle="1" w:styleId="Note">
-    <w:name w:val="Note"/><w:basedOn w:val="Normal"/><w:qFormat/>
-    <w:pPr><w:spacing w:before="80" w:after="120"/></w:pPr>
-    <w:rPr><w:color w:val="7A5200"/></w:rPr>
-  </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="Gap">
     <w:name w:val="Gap"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr><w:spacing w:before="0" w:after="0"/></w:pPr>

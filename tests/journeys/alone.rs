@@ -201,7 +201,9 @@ fn a_paragraph_is_saved_when_another_dimension_takes_its_place() {
     mara.click("Show Staffing");
     mara.wait("the paragraph in the report", |window| {
         let workspace = &window.state().node_state().workspaces.values().next().unwrap().workspace;
-        let brief = muster_core::brief::Brief::new(workspace, workspace.current_review().unwrap());
-        brief.unwrap().paragraphs.values().eq(["The board has a new chair."])
+        workspace
+            .written_paragraphs(workspace.current_review().unwrap())
+            .values()
+            .eq(["The board has a new chair."])
     });
 }

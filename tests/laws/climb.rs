@@ -10,9 +10,8 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
-    brief::Brief,
+    brief::{Brief, page::PageEntry},
     plan::PlanView,
-    result::page::{BoardSummary, PageEntry},
 };
 use muster_model::{
     content::{edit::Edit, finding::FindingState},
@@ -118,12 +117,10 @@ impl Team {
         }
     }
 
-    fn page(&mut self) -> (Brief, BoardSummary) {
+    fn page(&mut self) -> Brief {
         let workspace = self.snapshot();
         let review = &workspace.reviews[&self.review];
-        let brief = Brief::new(&workspace, review).unwrap();
-        let page = BoardSummary::new(&workspace, review, &brief, self.now.date());
-        (brief, page)
+        Brief::new(&workspace, review, self.now.date()).unwrap()
     }
 
     /// Returns the gaps with their severity, the worst first.
@@ -144,8 +141,8 @@ impl Team {
         let mut before = self.page();
         for nth in 0..3 {
             let mut questions: Vec<NodeId> = match nth {
-                0 => before.0.findings.iter().map(|it| it.questions[0].clone()).collect(),
-                1 => before.0.essentials.iter().map(|it| it.question.clone()).collect(),
+                0 => before.findings().map(|it| it.questions[0].clone()).collect(),
+                1 => before.essentials.iter().map(|it| it.question.clone()).collect(),
                 _ => self.levels.keys().cloned().collect(),
             };
             questions.retain(|it| self.levels[it] > 0);
@@ -157,23 +154,23 @@ impl Team {
                 let own = brief.open_findings().filter(|it| it.questions.contains(&question));
                 own.map(|it| it.severity).max()
             };
-            let mark = |page: &BoardSummary| {
-                let mut essentials = page.essentials.iter();
+            let mark = |brief: &Brief| {
+                let mut essentials = brief.page.essentials.iter();
                 essentials.find(|it| it.question.as_ref() == Some(&question)).map(PageEntry::mark)
             };
             let is_strength =
                 |brief: &Brief| brief.strengths.iter().any(|it| it.question == question);
-            assert!(after.0.overall.rank <= before.0.overall.rank, "law 12: {question}");
-            assert!(severity(&after.0) >= severity(&before.0), "law 12: {question}");
-            assert!(mark(&after.1) <= mark(&before.1), "law 12: {question}");
-            assert!(!is_strength(&after.0) || is_strength(&before.0), "law 12: {question}");
+            assert!(after.overall.rank <= before.overall.rank, "law 12: {question}");
+            assert!(severity(&after) >= severity(&before), "law 12: {question}");
+            assert!(mark(&after) <= mark(&before), "law 12: {question}");
+            assert!(!is_strength(&after) || is_strength(&before), "law 12: {question}");
             before = after;
         }
     }
 
     fn the_worst_gaps_are_open_and_hold_the_tier_back(&mut self) {
         let gaps = self.gaps();
-        let (brief, page) = self.page();
+        let brief = self.page();
         let open: Vec<_> =
             brief.open_findings().map(|it| (it.questions[0].clone(), it.severity)).collect();
         for gap in gaps.iter().take(WORST) {
@@ -182,7 +179,7 @@ impl Team {
         let listed: Vec<_> = open.iter().filter(|it| gaps.contains(it)).collect();
         let in_order: Vec<_> = gaps.iter().filter(|it| open.contains(it)).collect();
         assert_eq!(listed, in_order, "the worst is first");
-        assert_eq!(page.gaps.count, gaps.len() - listed.len(), "law 11");
+        assert_eq!(brief.page.gaps.count, gaps.len() - listed.len(), "law 11");
 
         let middle = match self.scales.framework.pack().id.as_str() {
             "five-dimensions" => 1,
@@ -194,7 +191,12 @@ impl Team {
             Some((_, Severity::High)) => brief.overall.tiers.len() - 1,
             Some(_) | None => return,
         };
-        assert!(brief.overall.rank.unwrap() < limit, "{} beside {:?}", page.headline, gaps[0]);
+        assert!(
+            brief.overall.rank.unwrap() < limit,
+            "{} beside {:?}",
+            brief.page.headline,
+            gaps[0]
+        );
     }
 
     fn finish(&mut self) {

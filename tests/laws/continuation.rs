@@ -47,7 +47,8 @@ pub(crate) fn check_copy(world: &mut World, now: Timestamp) {
 fn describe(workspace: &Workspace, review: &Review) -> [String; 6] {
     let name = |it: MemberId| &workspace.members[&it].name;
     let trend = workspace.current_retrospect(review).map(|it| (it.older, it.previous, it.causes));
-    let findings = Brief::new(workspace, review).map(|it| it.findings).into_iter().flatten();
+    let findings = Brief::new(workspace, review, review.as_of).map(|it| it.plan.findings.clone());
+    let findings = findings.into_iter().flatten().map(|it| it.finding);
     let findings: Vec<_> =
         findings.map(|it| (it.number, it.title, it.severity, it.state)).collect();
     let log = workspace.check_log(review.assessment);

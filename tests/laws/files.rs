@@ -10,7 +10,7 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
-    result::page::BoardSummary,
+    brief::{Brief, Topic},
     text::{
         day::format_near_day,
         i18n::Locale,
@@ -124,33 +124,33 @@ impl Files {
     }
 
     /// Compares the files with the ledger, and with a `page` that was compared with it.
-    pub(crate) fn have_the_same_figures(&self, page: &BoardSummary, covered: &Covered<'_>) {
+    pub(crate) fn have_the_same_figures(&self, brief: &Brief, covered: &Covered<'_>) {
         for text in [&self.page, &self.report, &self.slides] {
             assert!(!text.contains(SECRET), "law 8: {text}");
             words::no_sentence_is_cut(text);
-            assert_has(text, &page.headline);
-            assert_has(text, &page.standing.score);
-            assert_has(text, &page.fixed.heading);
+            assert_has(text, &brief.page.headline);
+            assert_has(text, &brief.page.standing.score);
+            assert_has(text, &brief.page.fixed.heading);
             if covered.count(FindingState::Open) > 0 {
-                assert_has(text, &page.status);
+                assert_has(text, &brief.page.status);
             }
         }
         // The report lists the people who took part.
         assert!(!self.page.contains(RESPONDENT) && !self.slides.contains(RESPONDENT), "law 8");
-        assert_has(&self.page, &page.total);
-        words::no_stock_sentence_stands_beside_her_words(&self.report, page);
-        self.name_the_worst(page);
+        assert_has(&self.page, &brief.plan.total().describe_now());
+        words::no_stock_sentence_stands_beside_her_words(&self.report, brief);
+        self.name_the_worst(brief);
         self.check_report(covered);
-        self.check_chapters(page);
-        self.check_roadmap(page);
-        self.check_slides(page, covered);
+        self.check_chapters(brief);
+        self.check_roadmap(brief);
+        self.check_slides(brief, covered);
         let findings = self.record["findings"].as_array().unwrap();
         for finding in covered.findings.values() {
             let recorded = findings.iter().find(|it| it["number"] == finding.number).unwrap();
             assert_eq!(recorded["state"], json!(finding.state), "law 4");
         }
-        if !page.standing.tier.is_empty() {
-            assert_eq!(self.record["result"]["tier"], page.standing.tier, "law 4");
+        if !brief.page.standing.tier.is_empty() {
+            assert_eq!(self.record["result"]["tier"], brief.page.standing.tier, "law 4");
         }
         let actions = self.record["actions"].as_array().unwrap();
         assert_eq!(actions.len(), covered.today.tasks.len(), "law 4");
@@ -167,18 +167,20 @@ impl Files {
     }
 
     /// Laws 11 and 17: the page and the slides have the same rows, whole, and the same falls.
-    fn name_the_worst(&self, page: &BoardSummary) {
-        let critical = page.open.iter().filter(|it| it.severity == Some(Severity::Critical));
-        let count = critical.count().max(5).min(page.open.len());
+    fn name_the_worst(&self, brief: &Brief) {
+        let critical = brief.page.open.iter().filter(|it| it.severity == Some(Severity::Critical));
+        let count = critical.count().max(5).min(brief.page.open.len());
         for text in [&self.page, &self.slides] {
             let text = text
                 .to_lowercase()
                 .replace("&apos;", "'")
                 .replace("&amp;", "&")
                 .replace("&quot;", "\"");
-            let rows = page.open[..count].iter().flat_map(|it| [&it.title, &it.text]);
-            let falls = page.worse.entries.iter().take(5).map(|it| &it.text);
-            for words in rows.chain(falls).chain(&page.gaps.worst).chain([&page.gaps.counted]) {
+            let rows = brief.page.open[..count].iter().flat_map(|it| [&it.title, &it.text]);
+            let falls = brief.page.worse.entries.iter().take(5).map(|it| &it.text);
+            for words in
+                rows.chain(falls).chain(&brief.page.gaps.worst).chain([&brief.page.gaps.counted])
+            {
                 assert_has(&text, words.to_lowercase().trim_end_matches('.'));
             }
         }
@@ -232,10 +234,10 @@ impl Files {
     }
 
     /// Laws 4, 8 and 13 for the parts of the report that follow its summary.
-    fn check_chapters(&self, page: &BoardSummary) {
+    fn check_chapters(&self, brief: &Brief) {
         let (cover, _) = self.report.split_once("\n## Summary\n").unwrap();
-        assert_has(cover, &page.standing.tier);
-        assert_has(cover, &page.reliance);
+        assert_has(cover, &brief.page.standing.tier);
+        assert_has(cover, &brief.say(&[Topic::Reliance]));
         let without_headline = |text: &str| {
             let lines = text.trim().lines().map(|it| it.trim_start_matches('#'));
             lines.collect::<Vec<_>>().join("\n")
@@ -252,7 +254,7 @@ impl Files {
         for line in naming {
             assert!(line.starts_with("- **Participants**"), "law 8: {line}");
         }
-        for row in &page.scores.rows {
+        for row in &brief.ranked_scores().rows {
             let [now, before, _] = &row.texts;
             let chapter = self.section(&row.title);
             let lead = chapter.lines().find_map(|it| it.strip_prefix("The score is "));
@@ -266,12 +268,12 @@ impl Files {
 
     /// The roadmap has each open finding of the summary with the same severity, and begins with the
     /// worst.
-    fn check_roadmap(&self, page: &BoardSummary) {
+    fn check_roadmap(&self, brief: &Brief) {
         let recorded = self.record["findings"].as_array().unwrap().iter();
         let numbers: BTreeMap<Name, &Value> =
             recorded.map(|it| (Name::nearest(it["id"].as_str().unwrap()), &it["number"])).collect();
         let roadmap = self.section("Roadmap");
-        for item in page.open.iter().filter(|it| it.state == Some(FindingState::Open)) {
+        for item in brief.page.open.iter().filter(|it| it.state == Some(FindingState::Open)) {
             let label = severity(item.severity.unwrap());
             let number = format!("Finding {}: ", numbers[item.finding.as_ref().unwrap()]);
             let row = roadmap.lines().find(|it| it.contains(&number));
@@ -280,21 +282,22 @@ impl Files {
                 "law 4: {number}{roadmap}"
             );
         }
-        let open = page.open.iter().filter(|it| it.state == Some(FindingState::Open));
-        let severities =
-            open.filter_map(|it| it.severity).chain(page.gaps.all.iter().map(|it| it.severity));
+        let open = brief.page.open.iter().filter(|it| it.state == Some(FindingState::Open));
+        let severities = open
+            .filter_map(|it| it.severity)
+            .chain(brief.page.gaps.all.iter().map(|it| it.severity));
         if let Some(worst) = severities.max().filter(|it| *it >= Severity::High) {
             let first = roadmap.lines().filter(|it| it.starts_with('|')).nth(2).unwrap();
             assert!(first.starts_with(&format!("| {} |", severity(worst))), "law 11: {roadmap}");
         }
     }
 
-    fn check_slides(&self, page: &BoardSummary, covered: &Covered<'_>) {
+    fn check_slides(&self, brief: &Brief, covered: &Covered<'_>) {
         let open: Vec<_> = covered.tasks.iter().filter(|it| it.is_open()).collect();
         if open.is_empty() {
             return;
         }
-        assert_has(&self.slides, &page.total);
+        assert_has(&self.slides, &brief.plan.total().describe_now());
         for (n, state) in
             covered.count_tasks().into_iter().zip(["done", "dropped", "overdue", "not yet due"])
         {

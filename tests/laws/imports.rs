@@ -8,7 +8,7 @@ use muster_base::{
     ids::{AssessmentId, NodeId},
     time::Date,
 };
-use muster_core::brief::{Brief, Statement};
+use muster_core::brief::{Brief, Statement, Topic};
 use muster_model::{
     content::{
         edit::{Edit, ImportedContent},
@@ -65,13 +65,12 @@ fn import(framework: &Arc<Framework>, tables: Vec<ImportedContent>) -> (Brief, u
     let review = workspace.reviews.values().max_by_key(|it| it.ordinal).unwrap();
     let ranked = review.ranked_questions(framework);
     let below = ranked.iter().filter(|it| it.target().is_some() && it.distance() > 0).count();
-    (Brief::new(&workspace, review).unwrap(), below)
+    (Brief::new(&workspace, review, review.as_of).unwrap(), below)
 }
 
 fn causes(brief: &Brief) -> Vec<Cause> {
     brief
-        .since
-        .iter()
+        .on(Topic::Cause)
         .filter_map(|it| if let Statement::Cause { cause, .. } = it { Some(*cause) } else { None })
         .collect()
 }
@@ -107,7 +106,7 @@ fn gaps_neither_vanish_nor_appear_and_keep_the_numbers_of_the_file() {
                 question.id
             );
         }
-        assert!(brief.findings.iter().all(|it| it.observation.is_empty()), "law 5");
+        assert!(brief.findings().all(|it| it.observation.is_empty()), "law 5");
         assert_eq!(causes(&brief), [], "law 1");
     }
 }
@@ -122,11 +121,11 @@ fn scores_for_groups_say_nothing_about_a_question() {
         assert_eq!(
             [
                 below,
-                brief.findings.len(),
+                brief.findings().count(),
                 brief.gaps.len(),
                 brief.strengths.len(),
                 brief.barriers.len(),
-                brief.peers.len()
+                brief.peers.0.len()
             ],
             [0; 6]
         );

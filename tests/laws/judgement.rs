@@ -5,10 +5,9 @@ use std::collections::BTreeSet;
 
 use muster_base::ids::{MemberId, NodeId};
 use muster_core::{
-    brief::{Statement, Trend},
+    brief::{Brief, Statement, Topic, Trend},
     discuss::discussion::agenda,
     plan::PlanView,
-    result::page::BoardSummary,
 };
 use muster_model::snapshot::Workspace;
 use muster_scoring::score::QuestionValue;
@@ -21,18 +20,18 @@ use crate::{
 /// Holds the law against a review that has just been signed.
 pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&Round>) {
     let review = &workspace.reviews[&now.review];
-    let page = BoardSummary::new(workspace, review, &now.brief, now.ledger.day);
+    let brief = &now.brief;
     let judgements = now.judgements();
     assert_eq!(now.brief.judgements, judgements, "law 13");
-    judgements_and_silent_people_are_counted(&page, now, &judgements);
-    a_tier_that_rests_on_judgements_says_so(&page, now, &judgements);
+    judgements_and_silent_people_are_counted(brief, now, &judgements);
+    a_tier_that_rests_on_judgements_says_so(brief, now, &judgements);
     a_judgement_is_no_strength_or_progress(now, &judgements);
     if let Some(before) = before {
-        words::every_fall_is_named_or_counted(&page, now, before);
+        words::every_fall_is_named_or_counted(brief, now, before);
         silence_fixes_nothing(&PlanView::new(workspace, review, now.ledger.day), now, before);
     }
     if let Some(before) = before.filter(|it| !it.ledger.is_imported) {
-        a_rise_by_other_people_is_no_change(&page, now, before);
+        a_rise_by_other_people_is_no_change(brief, now, before);
     }
     let listed = agenda(workspace, review);
     for id in judgements
@@ -44,7 +43,7 @@ pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&R
 }
 
 fn judgements_and_silent_people_are_counted(
-    page: &BoardSummary,
+    brief: &Brief,
     now: &Round,
     judgements: &BTreeSet<NodeId>,
 ) {
@@ -53,14 +52,14 @@ fn judgements_and_silent_people_are_counted(
         n => format!("{n} ratings are"),
     };
     let people = now.outcome.coverage.people;
-    for text in [&page.footnote, &page.grounds] {
+    for text in [&brief.say(&Topic::FOOTNOTE), &brief.say(&Topic::GROUNDS)] {
         assert_eq!(text.contains("judgement"), !judgements.is_empty(), "law 13: {text}");
         assert!(judgements.is_empty() || text.contains(&count), "law 13: {text}");
         if let Some(asked) = now.ledger.asked.filter(|_| people > 0) {
             assert!(text.contains(&format!("{people} of {asked} people answered")), "{text}");
         }
     }
-    for entry in &page.essentials {
+    for entry in &brief.page.essentials {
         let is_judged = judgements.contains(entry.question.as_ref().unwrap());
         // A fix or a check since then has replaced the rating.
         let is_replaced =
@@ -70,7 +69,7 @@ fn judgements_and_silent_people_are_counted(
 }
 
 fn a_tier_that_rests_on_judgements_says_so(
-    page: &BoardSummary,
+    brief: &Brief,
     now: &Round,
     judgements: &BTreeSet<NodeId>,
 ) {
@@ -83,10 +82,10 @@ fn a_tier_that_rests_on_judgements_says_so(
     let outcome = without.score();
     let lower = outcome.tier.clone();
     if lower.as_ref().map(|it| it.rank) < rank {
-        assert!(page.explain_tier().starts_with("This tier rests on"), "law 13");
+        assert!(brief.explain_tier().starts_with("This tier rests on"), "law 13");
     }
-    match &now.brief.reliance {
-        None => assert!(page.reliance.is_empty()),
+    match brief.on(Topic::Reliance).next() {
+        None => assert!(brief.say(&[Topic::Reliance]).is_empty()),
         Some(Statement::RestsOnJudgements(Some(tier))) => {
             assert!(lower.is_some_and(|it| it.name == *tier && Some(it.rank) < rank), "law 13");
         }
@@ -106,7 +105,7 @@ fn a_judgement_is_no_strength_or_progress(now: &Round, judgements: &BTreeSet<Nod
     let brief = &now.brief;
     let strengths = brief.strengths.iter().map(|it| &it.question);
     let better = brief.moved.iter().filter(|it| it.is_better).map(|it| &it.question);
-    let recovered = brief.findings.iter().filter(|it| it.has_recovered);
+    let recovered = brief.findings().filter(|it| it.has_recovered);
     for id in strengths.chain(better) {
         assert!(!judgements.contains(id) && now.level(id).is_some(), "law 13: {id}");
     }
@@ -136,7 +135,7 @@ fn silence_fixes_nothing(plan: &PlanView, now: &Round, before: &Round) {
 
 /// Only a better answer of the same person, an agreement among colleagues, a check, evidence or
 /// another scope may show as a rise.
-fn a_rise_by_other_people_is_no_change(page: &BoardSummary, now: &Round, before: &Round) {
+fn a_rise_by_other_people_is_no_change(brief: &Brief, now: &Round, before: &Round) {
     let [new, old] = [now, before].map(|it| &it.ledger);
     let judgements = now.judgements();
     let has_own_cause = |id: &NodeId| {
@@ -157,13 +156,17 @@ fn a_rise_by_other_people_is_no_change(page: &BoardSummary, now: &Round, before:
     if new.evidence != old.evidence {
         return;
     }
-    for (row, drawn) in page.scores.rows.iter().zip(page.chart().rows) {
+    for (row, drawn) in brief.ranked_scores().rows.iter().zip(brief.chart().rows) {
         let questions = new.framework.assigned_questions(&[row.id.clone()].into());
         let mut scored = questions.iter().filter(|it| it.scale.is_some());
         let has_risen = row.shown[1].is_some() && row.shown[0] > row.shown[1];
         if has_risen && !scored.any(|it| has_own_cause(&it.id)) {
             assert!(drawn.before.is_none() && row.change.is_empty(), "law 13: {row:?}");
-            assert!(page.footnote.contains("Not compared with"), "law 13: {}", page.footnote);
+            assert!(
+                brief.say(&Topic::FOOTNOTE).contains("Not compared with"),
+                "law 13: {}",
+                brief.say(&Topic::FOOTNOTE)
+            );
         }
         assert!(has_risen || drawn.before.is_some() == row.values[1].is_some(), "a fall shows");
     }
@@ -175,6 +178,10 @@ fn a_rise_by_other_people_is_no_change(page: &BoardSummary, now: &Round, before:
                     | Statement::TierChange { trend: Trend::Risen, .. }
             )
         };
-        assert!(!now.brief.change.iter().any(is_rise), "law 13: {:?}", now.brief.change);
+        assert!(
+            !now.brief.on(Topic::Change).any(is_rise),
+            "law 13: {:?}",
+            now.brief.lines(&[Topic::Change])
+        );
     }
 }

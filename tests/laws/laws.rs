@@ -8,7 +8,8 @@ use muster_base::{
     ids::{MemberId, NodeId},
 };
 use muster_core::brief::{
-    Brief, DimensionRatings, EarlierSource, ObservationSource, Statement, Trend,
+    Brief, DimensionRatings, EarlierSource, ObservationSource, Statement, Topic, Trend,
+    page::BoardSummary,
 };
 use muster_model::{
     content::retrospect::{Cause, Causes},
@@ -100,21 +101,20 @@ fn nothing_changed_so_nothing_is_reported(now: &Round, before: &Round) {
         || now.ledger.findings.values().any(|it| !it.state.is_open());
     assert!(has_room || now.ledger.proposals.is_empty(), "law 1: a new finding");
     let states =
-        |brief: &Brief| brief.findings.iter().map(|it| (it.number, it.state)).collect::<Vec<_>>();
+        |brief: &Brief| brief.findings().map(|it| (it.number, it.state)).collect::<Vec<_>>();
     if states(&now.brief) == states(&before.brief) {
         assert_eq!(now.brief.strengths, before.brief.strengths, "law 1");
     }
     assert!(
         now.brief
-            .change
-            .iter()
+            .on(Topic::Change)
             .all(|it| matches!(it, Statement::ScoreChange { trend: Trend::Same, .. })),
         "law 1"
     );
     assert!(
         now.brief.moved.is_empty() && stated_causes(now).is_empty(),
         "law 1: {:?}",
-        now.brief.since
+        now.brief.lines(&[Topic::Cause])
     );
 }
 
@@ -152,7 +152,8 @@ fn too_few_answers_give_no_tier(now: &Round) {
     if now.ledger.framework.has_tier_headline() && 4 * counts.rated <= counts.asked() {
         assert!(!now.brief.has_result(), "law 6: {}", now.brief.headline);
         assert!(
-            now.brief.change.is_empty() && now.brief.trend.last().unwrap().tier.is_none(),
+            now.brief.lines(&[Topic::Change]).is_empty()
+                && now.brief.trend.last().unwrap().tier.is_none(),
             "law 6"
         );
     }
@@ -186,7 +187,7 @@ fn a_finding_says_what_is_missing_and_what_to_do(now: &Round) {
 fn stated_causes(now: &Round) -> Vec<Cause> {
     let cause =
         |it: &Statement| if let Statement::Cause { cause, .. } = it { Some(*cause) } else { None };
-    now.brief.since.iter().filter_map(cause).collect()
+    now.brief.on(Topic::Cause).filter_map(cause).collect()
 }
 
 /// Returns whether a person who chose a level for `question` both times moved it in this direction.
@@ -253,7 +254,7 @@ fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
     }
     let has_result = |it: &Round| it.brief.has_result();
     let is_comparable = has_result(now) && has_result(before) && new.framework.has_tier_headline();
-    let is_told = matches!(now.brief.change.first(), Some(Statement::TierChange { .. }));
+    let is_told = matches!(now.brief.on(Topic::Change).next(), Some(Statement::TierChange { .. }));
     assert_eq!(
         is_told,
         is_comparable && now.outcome.tier != before.outcome.tier,
@@ -276,10 +277,10 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
             let Statement::Cause { cause, amount, .. } = it else { return None };
             amount.as_deref().filter(|_| is_counted(*cause)).map(number)
         };
-        now.brief.since.iter().filter_map(amount).sum()
+        now.brief.on(Topic::Cause).filter_map(amount).sum()
     };
 
-    for sentence in &now.brief.change {
+    for sentence in now.brief.on(Topic::Change) {
         let (Statement::TierChange { trend, .. } | Statement::ScoreChange { trend, .. }) = sentence
         else {
             continue;
@@ -313,7 +314,7 @@ fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes
             printed(&|_| true),
             &number(new) - &number(old),
             "law 2: {sentence} {:?}",
-            now.brief.since
+            now.brief.lines(&[Topic::Cause])
         );
     }
 }
@@ -376,7 +377,7 @@ fn the_page_does_not_contradict_itself(now: &Round) {
         assert_eq!(it.rating.is_empty(), now.level(id).is_none(), "law 4: {it:?}");
         assert!(!(it.has_recovered && now.falls_short(id)), "law 4: {it:?}");
     }
-    let page = serde_json::to_string(brief).unwrap();
+    let page = brief.to_json().to_string();
     let tiers = ledger.framework.pack().ladders.iter().flat_map(|it| &it.rungs).map(|it| &it.text);
     for text in tiers.chain(ledger.framework.pack().barriers.iter().map(|it| &it.text)) {
         assert!(
@@ -439,7 +440,7 @@ fn no_one_is_told_what_no_one_said(now: &Round) {
         assert_eq!(finding.observation, ledger.framework.localized(anchor), "law 5");
     }
     assert_eq!(
-        matches!(now.brief.coverage.first(), Some(Statement::Imported { .. })),
+        matches!(now.brief.on(Topic::Coverage).next(), Some(Statement::Imported { .. })),
         ledger.is_imported,
         "law 5"
     );
@@ -448,7 +449,7 @@ fn no_one_is_told_what_no_one_said(now: &Round) {
 fn advice_is_that_of_the_level_reached(now: &Round) {
     let framework = &now.ledger.framework;
     let of_findings =
-        now.brief.findings.iter().filter_map(|it| Some((it.questions.first()?, &it.next_step)));
+        now.brief.findings().filter_map(|it| Some((it.questions.first()?, &it.next_step)));
     let of_findings = of_findings.filter(|(id, _)| now.falls_short(id));
     let of_gaps = now.brief.gaps.iter().map(|it| (&it.question, &it.advice));
     for (id, advice) in of_findings.chain(of_gaps).filter(|(_, advice)| !advice.is_empty()) {
@@ -481,39 +482,54 @@ fn every_count_has_its_whole(now: &Round) {
     let brief = &now.brief;
     let counts = now.counts();
     assert_eq!(
-        brief.coverage.contains(&Statement::Coverage(counts)),
+        brief.on(Topic::Coverage).any(|it| *it == Statement::Coverage(counts)),
         counts.rated < counts.total(),
         "law 4"
     );
     let is_claimed = !now.ledger.is_imported
         && counts.rated > 2 * (now.ledger.evidence.len() + now.ledger.checks.len());
     assert!(
-        !is_claimed || matches!(brief.firmness.last(), Some(Statement::Claims { .. })),
+        !is_claimed || matches!(brief.on(Topic::Doubt).next_back(), Some(Statement::Claims { .. })),
         "law 4"
     );
-    assert!(brief.firmness.len() <= 3);
+    assert!(brief.lines(&[Topic::Doubt]).len() <= 3);
 }
 
-/// Takes out all that follows today's list. A subject with a finding is no strength.
-fn without_plan(mut brief: Brief) -> Brief {
-    brief.findings.clear();
-    brief.strengths.clear();
-    brief.gaps.iter_mut().flat_map(|it| [&mut it.planned, &mut it.done]).for_each(Vec::clear);
-    brief
+/// Returns the brief of `round` as `workspace` has it, on the day of its signature.
+fn read_again(workspace: &Workspace, round: &Round) -> Brief {
+    Brief::new(workspace, &workspace.reviews[&round.review], round.brief.plan.day).unwrap()
+}
+
+/// Replaces the plan, which names its owners, with that of `round`, and takes out what it words.
+fn without_plan(brief: Brief, round: &Round) -> Brief {
+    use Topic::{Extent, Forgotten, HeldBack, Outlook, TierInDoubt, WithdrawnComparison};
+    let of_plan = [HeldBack, Outlook, Forgotten, Extent, TierInDoubt, WithdrawnComparison];
+    let mut remarks = brief.remarks.clone();
+    remarks.retain(|(topic, _)| !of_plan.contains(topic));
+    Brief { remarks, plan: Arc::clone(&round.brief.plan), page: BoardSummary::default(), ..brief }
+}
+
+/// Returns whether `workspace` has the ratings and findings of `round`.
+fn reads_the_same(workspace: &Workspace, round: &Round) -> bool {
+    let brief = read_again(workspace, round);
+    assert_eq!(Vec::from_iter(brief.findings()), Vec::from_iter(round.brief.findings()));
+    without_plan(brief, round) == without_plan(round.brief.clone(), round)
 }
 
 /// Checks a workspace that has the first version of a corrected review.
 pub(crate) fn the_signed_version_has_its_own_list(workspace: &Workspace, round: &Round) {
-    let brief = Brief::new(workspace, &workspace.reviews[&round.review]).unwrap();
-    assert_eq!(brief.findings, round.brief.findings, "law 7");
-    assert!(brief == round.brief, "law 7: the signed version reads differently");
+    assert!(reads_the_same(workspace, round), "law 7: the signed version reads differently");
 }
 
 pub(crate) fn signed_stays_as_signed(workspace: &Workspace, round: &Round) {
     let review = &workspace.reviews[&round.review];
     assert!(workspace.covering_signature(review).is_some(), "law 7: the signature no longer holds");
-    let [now, signed] =
-        [Brief::new(workspace, review).unwrap(), round.brief.clone()].map(without_plan);
+    let [now, signed] = [read_again(workspace, round), round.brief.clone()].map(|mut brief| {
+        // These follow today's list. A subject with a finding is no strength.
+        brief.strengths.clear();
+        brief.gaps.iter_mut().flat_map(|it| [&mut it.planned, &mut it.done]).for_each(Vec::clear);
+        without_plan(brief, round)
+    });
     if now != signed {
         let [now, signed] = [now, signed].map(|it| format!("{it:#?}"));
         let difference = now.lines().zip(signed.lines()).find(|(now, signed)| now != signed);
@@ -535,7 +551,7 @@ fn no_deliverable_says_who_answered_what(
     now: &Round,
     before: Option<&Round>,
 ) {
-    let page = serde_json::to_string(&now.brief).unwrap();
+    let page = now.brief.to_json().to_string();
     assert!(
         !page.contains(RESPONDENT) && !page.contains(SECRET),
         "law 8: a name, or a respondent's words"
@@ -549,10 +565,7 @@ fn no_deliverable_says_who_answered_what(
         member.name.clone_from(name);
     }
     Arc::make_mut(swapped.reviews.get_mut(&now.review).unwrap()).fixed_names = None;
-    assert!(
-        Brief::new(&swapped, &swapped.reviews[&now.review]).unwrap() == now.brief,
-        "law 8: names matter"
-    );
+    assert!(reads_the_same(&swapped, now), "law 8: names matter");
 
     let Some(before) = before.filter(|it| !it.ledger.is_imported) else { return };
     // A person who skips a question has gone, as far as that question is concerned.

@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use muster_core::{
-    brief::{Brief, Statement, Trend},
+    brief::{Brief, Statement, Topic, Trend},
     plan::PlanView,
-    result::page::BoardSummary,
     text::day::format_near_day,
 };
 use muster_model::{content::finding::FindingState, snapshot::Workspace};
@@ -18,86 +17,87 @@ use crate::{
 };
 
 /// Checks today's plan and page beside the rating of `shown`, and returns the page.
-pub(crate) fn check_page(
-    workspace: &Workspace,
-    shown: &Round,
-    covered: &Covered<'_>,
-) -> BoardSummary {
+pub(crate) fn check_page(workspace: &Workspace, shown: &Round, covered: &Covered<'_>) -> Brief {
     let today = covered.today;
     let review = &workspace.reviews[&shown.review];
     let view = PlanView::new(workspace, review, today.day);
     list::the_plan_remembers(&view, covered);
     list::the_plan_has_the_same_figures(&view, covered);
-    let page =
-        BoardSummary::new(workspace, review, &Brief::new(workspace, review).unwrap(), today.day);
-    let text = serde_json::to_string(&page).unwrap();
+    let brief = Brief::new(workspace, review, today.day).unwrap();
+    let text = brief.to_json().to_string();
     assert!(!text.contains(RESPONDENT) && !text.contains(SECRET), "law 8: {text}");
-    the_headline_has_a_verb_only_for_a_new_tier(&page, shown);
-    essentials_are_ticked_as_rated(&page, shown, covered);
-    the_footnote_counts_what_was_not_rated(&page, shown);
-    open_findings_are_those_of_today(&page, covered);
-    fixes_are_counted_and_have_no_day(&page, shown, covered);
-    dates_and_costs_are_those_entered(&page, covered);
-    routines_are_those_entered(&page, today);
-    let [rated, previous, _] = page.chart().legend;
-    assert!(page.rated_in.is_none() || !previous.starts_with(&format!("{rated} ")), "{previous}");
-    for row in page.open_findings() {
+    the_headline_has_a_verb_only_for_a_new_tier(&brief, shown);
+    essentials_are_ticked_as_rated(&brief, shown, covered);
+    the_footnote_counts_what_was_not_rated(&brief, shown);
+    open_findings_are_those_of_today(&brief, covered);
+    fixes_are_counted_and_have_no_day(&brief, shown, covered);
+    dates_and_costs_are_those_entered(&brief, covered);
+    routines_are_those_entered(&brief, today);
+    let [rated, previous, _] = brief.chart().legend;
+    assert!(
+        brief.page.rated_in.is_none() || !previous.starts_with(&format!("{rated} ")),
+        "{previous}"
+    );
+    for row in brief.page.open_findings() {
         if let Some(question) = covered.findings[row.finding.as_ref().unwrap()].questions.first() {
             let requirement =
                 today.framework.localized(&today.framework.node(question).unwrap().text);
             assert_ne!(row.title, requirement, "law 5: it reads as a fact");
         }
     }
-    page
+    brief
 }
 
-pub(crate) fn a_request_lasts_sixty_days(page: &BoardSummary, today: &Ledger) {
+pub(crate) fn a_request_lasts_sixty_days(brief: &Brief, today: &Ledger) {
     let expected = match &today.request {
         Some((text, day)) if today.day.days_since_epoch() <= day.days_since_epoch() + 60 => text,
         Some(_) | None => "",
     };
-    assert_eq!(page.decision, expected, "law 5");
+    assert_eq!(brief.decision(), expected, "law 5");
 }
 
 /// Law 2 has checked the trends of the brief.
-fn the_headline_has_a_verb_only_for_a_new_tier(page: &BoardSummary, now: &Round) {
+fn the_headline_has_a_verb_only_for_a_new_tier(brief: &Brief, now: &Round) {
     let mut tier = Trend::Same;
     let mut score = Trend::Same;
-    for statement in &now.brief.change {
+    for statement in now.brief.on(Topic::Change) {
         if let Statement::TierChange { trend, .. } = statement {
             tier = *trend;
         } else if let Statement::ScoreChange { trend, .. } = statement {
             score = *trend;
         }
     }
-    let headline = &page.headline;
+    let headline = &brief.page.headline;
     let says = |words: [&str; 2]| words.iter().any(|it| headline.contains(it));
     for (words, trend) in
         [(["improved", "up from"], Trend::Risen), (["fallen", "down from"], Trend::Fallen)]
     {
         assert_eq!(says(words), tier == trend, "law 2: {headline}");
     }
-    assert_eq!(page.standing.change.starts_with("up"), score == Trend::Risen, "law 2");
-    assert_eq!(page.standing.change.starts_with("down"), score == Trend::Fallen, "law 2");
+    assert_eq!(brief.page.standing.change.starts_with("up"), score == Trend::Risen, "law 2");
+    assert_eq!(brief.page.standing.change.starts_with("down"), score == Trend::Fallen, "law 2");
     if says(["still", "remains"]) {
         let [.., before, last] = now.brief.trend.as_slice() else { panic!("law 5: {headline}") };
         assert!(before.tier.is_some() && before.tier == last.tier, "law 5: {headline}");
     }
-    assert!(page.rated_in.as_ref().is_none_or(|it| headline.contains(it)), "law 5: {headline}");
-    let standing = &page.standing;
+    assert!(
+        brief.page.rated_in.as_ref().is_none_or(|it| headline.contains(it)),
+        "law 5: {headline}"
+    );
+    let standing = &brief.page.standing;
     if !now.brief.has_result() {
         assert!(standing.tier.is_empty() && standing.score.is_empty(), "law 6");
     } else if now.ledger.framework.has_tier_headline() {
         assert!(
             standing.tier == now.outcome.tier.as_ref().unwrap().name
-                && page.headline.contains(&standing.tier),
+                && brief.page.headline.contains(&standing.tier),
             "law 7"
         );
     }
     assert!(standing.score.is_empty() || shows(&standing.score, now.score()), "law 7");
 }
 
-fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round, covered: &Covered<'_>) {
+fn essentials_are_ticked_as_rated(brief: &Brief, now: &Round, covered: &Covered<'_>) {
     let ledger = &now.ledger;
     for question in ledger.scored_questions().into_iter().filter(|it| it.essential) {
         let id = &question.id;
@@ -110,7 +110,7 @@ fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round, covered: &Co
             " (the lead's judgement)",
         ]
         .map(|it| format!("{title}{it}"));
-        let entry = page.essentials.iter().find(|it| texts.contains(&it.text)).unwrap();
+        let entry = brief.page.essentials.iter().find(|it| texts.contains(&it.text)).unwrap();
         let is_met = now.level(id).map(|it| it >= ledger.sufficient(id));
         let today = covered.today;
         // The answers may have fallen below a check that was made before them.
@@ -142,13 +142,13 @@ fn essentials_are_ticked_as_rated(page: &BoardSummary, now: &Round, covered: &Co
         let is_claimed = entry.text == title && !is_refuted && !ledger.checks.contains_key(id);
         assert_eq!(
             entry.is_unchecked,
-            is_claimed && !page.footnote.contains("Answers are self-reported"),
+            is_claimed && !brief.say(&Topic::FOOTNOTE).contains("Answers are self-reported"),
             "law 3: {entry:?}"
         );
     }
 }
 
-fn the_footnote_counts_what_was_not_rated(page: &BoardSummary, now: &Round) {
+fn the_footnote_counts_what_was_not_rated(brief: &Brief, now: &Round) {
     let counts = now.counts();
     for (n, words) in [
         (counts.not_applicable, "not applicable"),
@@ -159,43 +159,47 @@ fn the_footnote_counts_what_was_not_rated(page: &BoardSummary, now: &Round) {
         ),
     ] {
         assert_eq!(
-            page.footnote.contains(&format!(" {n} {words}")),
+            brief.say(&Topic::FOOTNOTE).contains(&format!(" {n} {words}")),
             n > 0,
             "law 4: {}",
-            page.footnote
+            brief.say(&Topic::FOOTNOTE)
         );
     }
     assert!(
-        counts.rated == 1 || page.footnote.contains(&format!("{} questions", counts.rated)),
+        counts.rated == 1
+            || brief.say(&Topic::FOOTNOTE).contains(&format!("{} questions", counts.rated)),
         "law 4: {}",
-        page.footnote
+        brief.say(&Topic::FOOTNOTE)
     );
 }
 
-fn open_findings_are_those_of_today(page: &BoardSummary, covered: &Covered<'_>) {
+fn open_findings_are_those_of_today(brief: &Brief, covered: &Covered<'_>) {
     let rows: BTreeMap<_, _> =
-        page.open.iter().filter_map(|it| it.finding.as_ref().zip(it.state)).collect();
+        brief.page.open.iter().filter_map(|it| it.finding.as_ref().zip(it.state)).collect();
     let unfixed = covered.findings.iter().filter(|(_, it)| it.state != FindingState::Fixed);
     assert_eq!(rows, unfixed.map(|(id, it)| (id, it.state)).collect(), "law 4");
     let alone = covered.tasks.iter().filter(|it| it.finding.is_none() && it.is_open());
-    assert_eq!(page.open.len(), rows.len() + alone.count(), "law 4");
-    assert!(page.open.is_sorted_by(|a, b| a.severity >= b.severity), "the worst is first");
+    assert_eq!(brief.page.open.len(), rows.len() + alone.count(), "law 4");
+    assert!(brief.page.open.is_sorted_by(|a, b| a.severity >= b.severity), "the worst is first");
     let critical = covered.count_critical();
     let n = if critical > 0 { critical } else { covered.count(FindingState::Open) };
-    let sentence = page.status.split(". ").find(|it| it.contains("open")).unwrap_or_default();
-    assert_eq!(sentence.starts_with("Today, "), page.rated_in.is_some() && !sentence.is_empty());
+    let sentence = brief.page.status.split(". ").find(|it| it.contains("open")).unwrap_or_default();
+    assert_eq!(
+        sentence.starts_with("Today, "),
+        brief.page.rated_in.is_some() && !sentence.is_empty()
+    );
     let stated = match sentence.trim_start_matches("Today, ").split(' ').next().unwrap() {
         "" | "No" | "no" => 0,
         "One" | "one" => 1,
         it => it.parse().unwrap(),
     };
     assert_eq!((stated, sentence.contains("critical")), (n, critical > 0), "law 4");
-    assert!(n == 0 || page.steps.entries.is_empty());
+    assert!(n == 0 || brief.next_steps().entries.is_empty());
 }
 
-fn fixes_are_counted_and_have_no_day(page: &BoardSummary, shown: &Round, covered: &Covered<'_>) {
+fn fixes_are_counted_and_have_no_day(brief: &Brief, shown: &Round, covered: &Covered<'_>) {
     let fixed = covered.count(FindingState::Fixed);
-    assert_eq!(page.fixed.entries.len(), fixed, "law 4");
+    assert_eq!(brief.page.fixed.entries.len(), fixed, "law 4");
     // Counting begins at the end of the review before, or of this one if it is the first.
     let then = shown.ledger.counted_from;
     let is_counted = |it: &&Finding| match it.state {
@@ -204,11 +208,11 @@ fn fixes_are_counted_and_have_no_day(page: &BoardSummary, shown: &Round, covered
         FindingState::Open => it.opened_after <= then,
     };
     let tally = format!(", {fixed} of {}", covered.findings.values().filter(is_counted).count());
-    let is_right = page.fixed.heading.ends_with(&tally) || shown.ledger.is_imported;
-    assert!(fixed == 0 || is_right, "law 9: {}, not{tally}", page.fixed.heading);
+    let is_right = brief.page.fixed.heading.ends_with(&tally) || shown.ledger.is_imported;
+    assert!(fixed == 0 || is_right, "law 9: {}, not{tally}", brief.page.fixed.heading);
     let of_tasks = covered.tasks.iter().filter_map(|it| it.state.closed_on());
     let ticks = covered.findings.values().map(|it| it.changed_on).chain(of_tasks);
-    for entry in page.fixed.entries.iter().chain(&page.done.entries) {
+    for entry in brief.page.fixed.entries.iter().chain(&brief.other_work().entries) {
         assert!(
             ticks.clone().all(|it| !entry.text.contains(&format_near_day(it, it))),
             "law 5: {entry:?}"
@@ -218,9 +222,9 @@ fn fixes_are_counted_and_have_no_day(page: &BoardSummary, shown: &Round, covered
     }
 }
 
-fn dates_and_costs_are_those_entered(page: &BoardSummary, covered: &Covered<'_>) {
+fn dates_and_costs_are_those_entered(brief: &Brief, covered: &Covered<'_>) {
     let today = covered.today;
-    for row in &page.open {
+    for row in &brief.page.open {
         let mut tasks = match &row.finding {
             Some(id) => covered.work_on(id),
             None => covered.tasks.iter().filter(|it| it.title == row.title).collect(),
@@ -261,25 +265,29 @@ fn dates_and_costs_are_those_entered(page: &BoardSummary, covered: &Covered<'_>)
             );
         }
     }
-    assert_eq!(Some(page.total.as_str()), covered.total().split(", was").next(), "law 4");
+    assert_eq!(
+        Some(brief.plan.total().describe_now().as_str()),
+        covered.total().split(", was").next(),
+        "law 4"
+    );
 }
 
-fn routines_are_those_entered(page: &BoardSummary, today: &Ledger) {
+fn routines_are_those_entered(brief: &Brief, today: &Ledger) {
     let late = today.routines.iter().filter(|it| it.due < today.day);
-    assert_eq!(page.overdue_routines.entries.len(), late.clone().count(), "law 5");
+    assert_eq!(brief.overdue_routines().entries.len(), late.clone().count(), "law 5");
     assert!(
-        late.into_iter().all(|late| page
-            .overdue_routines
+        late.into_iter().all(|late| brief
+            .overdue_routines()
             .entries
             .iter()
             .any(|it| it.text == late.title)),
         "law 5"
     );
     let figures: Vec<_> = today.routines.iter().filter_map(|it| it.figures.last()).collect();
-    assert_eq!(page.measured.entries.len(), figures.len(), "law 5");
+    assert_eq!(brief.measured().entries.len(), figures.len(), "law 5");
     assert!(
-        figures.iter().all(|(_, figure)| page
-            .measured
+        figures.iter().all(|(_, figure)| brief
+            .measured()
             .entries
             .iter()
             .any(|it| shows(&it.text, Some(figure)))),

@@ -10,10 +10,7 @@ use muster_base::{
     money::CostTotal,
     time::Date,
 };
-use muster_core::{
-    brief::Brief,
-    text::{i18n::Locale, money::format_sums},
-};
+use muster_core::text::{i18n::Locale, money::format_sums};
 use muster_model::{
     content::{
         action::{ActionAssignee, ActionEntry, AddressedFinding},
@@ -141,8 +138,12 @@ fn forty_findings_with_long_names_are_listed_or_counted() {
     for (framework, words) in shipped_frameworks().iter().zip(samples.iter().cycle()) {
         let (workspace, review) = crowded_review(framework, words);
         let page = check_fit(&workspace, review, NOW.date().plus_months(14).unwrap(), 4);
-        let open =
-            Brief::new(&workspace, &workspace.reviews[&review]).unwrap().open_findings().count();
+        let open = workspace
+            .findings(&workspace.reviews[&review])
+            .findings
+            .iter()
+            .filter(|it| it.state().is_open())
+            .count();
         let listed = page.matches("| **").count();
         let rows = page.lines().filter(|it| it.contains("| **"));
         let late = rows.filter(|it| it.contains(" overdue")).count();

@@ -157,7 +157,7 @@ impl Series {
     /// Holds the laws against a review that has just been signed or imported.
     fn check_review(&mut self, review: ReviewId, before: Option<&Round>) -> Round {
         let workspace = self.snapshot();
-        let brief = Brief::new(&workspace, &workspace.reviews[&review]).unwrap();
+        let brief = Brief::new(&workspace, &workspace.reviews[&review], self.ledger.day).unwrap();
         let round = Round::new(review, self.ledger.clone(), brief);
         laws::check_review(&workspace, &round, before);
         judgement::check_review(&workspace, &round, before);
@@ -167,6 +167,7 @@ impl Series {
         if !self.ledger.is_imported {
             self.ledger.remember_answers();
             self.take_proposals();
+            self.read_numbers(review);
             self.read_list(review);
             assert!(self.ledger.proposals.is_empty(), "finishing takes all proposals");
         }

@@ -6,7 +6,7 @@ use muster_base::{
     exact::Exact,
     ids::{MemberId, NodeId},
 };
-use muster_core::brief::{Statement, Trend};
+use muster_core::brief::{Statement, Topic, Trend};
 use muster_scoring::score::QuestionValue;
 use muster_scoring::{
     answer::judgement::CheckMethod,
@@ -53,11 +53,10 @@ pub(crate) fn kind_of(statement: &impl std::fmt::Debug) -> String {
 /// Checks every sentence of a review's brief, and returns their kinds.
 pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String> {
     let brief = &now.brief;
-    let lists = [&brief.change, &brief.coverage, &brief.since, &brief.firmness];
+    let topics = [Topic::Reliance, Topic::Change, Topic::Coverage, Topic::Cause, Topic::Doubt];
     let mut kinds = BTreeSet::new();
-    for statement in
-        lists.into_iter().flatten().chain([&brief.headline, &brief.basis]).chain(&brief.reliance)
-    {
+    let remarks = topics.into_iter().flat_map(|it| brief.on(it));
+    for statement in remarks.chain([&brief.headline, &brief.basis]) {
         assert!(is_true(statement, now, before), "law 4: {statement} {statement:?}");
         kinds.insert(kind_of(statement));
     }
@@ -129,7 +128,7 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         Statement::OtherEdition { last } => {
             is_previous(last) && ledger.framework.hash() != before.unwrap().ledger.framework.hash()
         }
-        Statement::FollowsCopy { .. } => false,
+        Statement::FollowsCopy { .. } | Statement::Words(_) => false,
         Statement::FewerPeople { now: new, before: old } => {
             new < old && [*new, *old] == [now, before.unwrap()].map(|it| it.outcome.coverage.people)
         }

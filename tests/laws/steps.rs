@@ -392,7 +392,7 @@ impl Team {
             }
             NextStep::Finish => {
                 assert!(
-                    Brief::current(workspace, review).unwrap().has_result(),
+                    Brief::current(workspace, review, review.as_of).unwrap().has_result(),
                     "it leads to signing nothing"
                 );
                 self.commit(name, &FinishReview { review: id, note: String::new() });

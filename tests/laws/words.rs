@@ -1,7 +1,7 @@
 //! Laws 17 and 18: the page names every fall, and prints people's words whole.
 
 use muster_base::{exact::Exact, ids::NodeId};
-use muster_core::result::page::BoardSummary;
+use muster_core::brief::Brief;
 
 use crate::ledger::Round;
 
@@ -27,18 +27,18 @@ pub(crate) fn no_sentence_is_cut(text: &str) {
 }
 
 /// Law 18 for the `report` in Markdown: a row of a chapter has a person's words or the framework's.
-pub(crate) fn no_stock_sentence_stands_beside_her_words(report: &str, page: &BoardSummary) {
+pub(crate) fn no_stock_sentence_stands_beside_her_words(report: &str, brief: &Brief) {
     let chapters = report.split_once("\n## Findings\n").map_or("", |(_, it)| it);
     for row in chapters.lines().filter(|it| it.starts_with('|') && it.contains(LAST)) {
         let marks = ["Reported:", "Reported as", "Agreed:", "Agreed as"];
         assert!(marks.iter().all(|it| !row.contains(it)), "law 18: {row}");
     }
-    for item in page.open.iter().filter(|it| it.title.contains(LAST)) {
+    for item in brief.page.open.iter().filter(|it| it.title.contains(LAST)) {
         assert!(!item.text.contains("Reported"), "law 18: {item:?}");
     }
 }
 
-pub(crate) fn every_fall_is_named_or_counted(page: &BoardSummary, now: &Round, before: &Round) {
+pub(crate) fn every_fall_is_named_or_counted(brief: &Brief, now: &Round, before: &Round) {
     let has_fallen = |id: &NodeId| {
         let [new, old] = [now, before].map(|round| match &round.ratings[id] {
             (_, Some(value)) => round.ledger.framework.as_level_number(id, value),
@@ -47,13 +47,14 @@ pub(crate) fn every_fall_is_named_or_counted(page: &BoardSummary, now: &Round, b
         &old - &new >= Exact::one()
     };
     let fallen = now.shared(before).filter(|it| has_fallen(it) && now.brief.has_result());
-    let listed: Vec<_> = page.worse.entries.iter().filter_map(|it| it.question.as_ref()).collect();
+    let listed: Vec<_> =
+        brief.page.worse.entries.iter().filter_map(|it| it.question.as_ref()).collect();
     for id in fallen {
         assert!(listed.contains(&id), "law 17: {id}");
     }
     assert!(listed.iter().all(|it| has_fallen(it)), "law 17: {listed:?}");
-    let line = page.changes().iter().find(|it| it.is_alert).map_or_default(|it| it.text.clone());
-    let named = page.worse.entries.iter().take(5);
+    let line = brief.changes().iter().find(|it| it.is_alert).map_or_default(|it| it.text.clone());
+    let named = brief.page.worse.entries.iter().take(5);
     assert!(
         named.into_iter().all(|it| line.contains(it.text.trim_end_matches('.'))),
         "law 17: {line}"

@@ -1,7 +1,7 @@
 //! Law 11: the worst is on the page.
 
 use muster_base::ids::{Name, NodeId};
-use muster_core::result::page::BoardSummary;
+use muster_core::brief::Brief;
 use muster_model::content::finding::FindingState;
 
 use crate::ledger::{Finding, Ledger, Round, Weakness};
@@ -99,7 +99,7 @@ fn a_finding_has_the_severity_of_its_gap(today: &Ledger, weaknesses: &[Weakness]
 }
 
 /// Checks the page of the latest rating.
-pub(crate) fn gaps_without_a_row_are_counted(page: &BoardSummary, today: &Ledger, rated: &Round) {
+pub(crate) fn gaps_without_a_row_are_counted(brief: &Brief, today: &Ledger, rated: &Round) {
     let mut all = today.weaknesses(rated);
     all.retain(|it| count_unfixed(today, &it.question) == 0);
     // After a fix, the rating may be out of date.
@@ -109,16 +109,25 @@ pub(crate) fn gaps_without_a_row_are_counted(page: &BoardSummary, today: &Ledger
         weak.is_checked || own.all(|it| it.changed_on < rated.ledger.day)
     };
     let certain: Vec<_> = all.iter().filter(is_certain).collect();
-    assert!((certain.len()..=all.len()).contains(&page.gaps.count), "law 11: {:?}", page.gaps);
+    assert!(
+        (certain.len()..=all.len()).contains(&brief.page.gaps.count),
+        "law 11: {:?}",
+        brief.page.gaps
+    );
     if certain.len() == all.len() {
-        for (weak, name) in all.iter().zip(&page.gaps.worst) {
+        for (weak, name) in all.iter().zip(&brief.page.gaps.worst) {
             let title = today.framework.short_title(today.framework.node(&weak.question).unwrap());
             let start: String = title.to_lowercase().chars().take(30).collect();
             assert!(name.to_lowercase().contains(&start), "law 11: {name}, and not {title}");
         }
     }
-    assert_eq!(page.gaps.worst.len(), page.gaps.count.min(3), "law 11");
-    if page.status.to_lowercase().contains("no open findings") {
-        assert_eq!(page.status.contains(", but "), page.gaps.count > 0, "law 11: {}", page.status);
+    assert_eq!(brief.page.gaps.worst.len(), brief.page.gaps.count.min(3), "law 11");
+    if brief.page.status.to_lowercase().contains("no open findings") {
+        assert_eq!(
+            brief.page.status.contains(", but "),
+            brief.page.gaps.count > 0,
+            "law 11: {}",
+            brief.page.status
+        );
     }
 }

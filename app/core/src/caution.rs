@@ -83,7 +83,7 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
             tr!("caution-two-agreed-means"),
         ),
         Caution::Disagreement(review, id, others) if is_exclusion(workspace, *review, id) => {
-            Advice::new(tr!("caution-exclusions", n = others + 1), "")
+            Advice::new(tr!("caution-exclusions", n = others + 1), tr!("caution-exclusions-means"))
         }
         Caution::Disagreement(review, id, 0) => {
             Advice::new(tr!("caution-disagreement", subject = subject(review, id)), "")

@@ -5,7 +5,6 @@ pub mod export;
 pub mod finish;
 pub mod justifications;
 pub mod overview;
-pub mod page;
 pub mod remarks;
 pub mod seal;
 pub mod sign_off;

@@ -1,7 +1,7 @@
 //! The plan from the second review, and what has become of it half a year later.
 
 use muster_base::{exact::Exact, ids::WorkspaceId};
-use muster_core::brief::{Brief, BriefFinding};
+use muster_core::brief::Brief;
 use muster_model::{
     content::action::{self, ActionAssignee, ActionEntry, ActionState},
     plan::{ChangeActions, CompleteRoutine},
@@ -127,7 +127,8 @@ pub(super) async fn create(
 ) -> Result<(), DemoError> {
     let snapshot = facilitator.workspace(workspace)?;
     let review = facilitator.review(workspace)?;
-    let findings = Brief::new(&snapshot, &review).map_or_default(|it| it.findings);
+    let findings = Brief::new(&snapshot, &review, review.as_of);
+    let findings: Vec<_> = findings.iter().flat_map(Brief::findings).collect();
     let framework = default_framework()?;
     let mut entries = Vec::new();
     let mut add = |owner, fields: Vec<ActionEntry>| {
@@ -140,7 +141,7 @@ pub(super) async fn create(
     for action in &ACTIONS {
         let question = find_node(action.question)?;
         let finding = findings.iter().find(|it| it.questions.contains(&question));
-        let mut fields = finding.map_or_default(BriefFinding::link_entries);
+        let mut fields = finding.map_or_default(|it| it.link_entries());
         let own = [
             ActionEntry::Title(action.title.to_owned()),
             ActionEntry::Node(Some(question)),

@@ -8,7 +8,7 @@ use muster_core::text::i18n::tr;
 use super::{document::Document, record::RecordFacts};
 
 /// Counts of a report's contents. A count is `None` if the format doesn't have it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct ReportCounts {
     /// Number of sections of a document, or of sheets of a workbook.
     pub parts: Option<usize>,
@@ -37,11 +37,9 @@ impl ReportCounts {
     /// Returns the counts of JSON.
     pub(super) fn of_record(record: &RecordFacts) -> Self {
         Self {
-            parts: None,
             questions: Some(record.questions.len()),
             answers: Some(record.answer_count()),
-            rows: None,
-            pages: None,
+            ..Self::default()
         }
     }
 
@@ -53,17 +51,11 @@ impl ReportCounts {
 
     /// Returns the counts of a presentation with this number of slides.
     pub(super) fn of_slides(slides: usize) -> Self {
-        Self { parts: None, questions: None, answers: None, rows: None, pages: Some(slides) }
+        Self { pages: Some(slides), ..Self::default() }
     }
 
     /// Returns the counts of Word, Markdown and PDF.
     pub(super) fn of_document(document: &Document) -> Self {
-        Self {
-            parts: Some(document.contents().len()),
-            questions: None,
-            answers: None,
-            rows: None,
-            pages: None,
-        }
+        Self { parts: Some(document.contents().len()), ..Self::default() }
     }
 }

@@ -10,13 +10,13 @@ use muster_core::{
     charts::ChartScene,
     text::{i18n::tr, labels},
 };
-use muster_pdf_call::Photo;
 use muster_scoring::answer::judgement::Severity;
+use serde::Serialize;
 
 use super::{logo::Logo, page::PrintedPage};
 
 /// A report.
-#[derive(Debug, Clone, Default, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize)]
 pub struct Document {
     /// Title of the assessment, or of its framework.
     pub title: String,
@@ -33,6 +33,7 @@ pub struct Document {
     /// Footer of every page.
     pub footer: String,
     /// The user's logo.
+    #[serde(skip)]
     pub logo: Option<Logo>,
     /// The board summary.
     pub page: PrintedPage,
@@ -41,7 +42,7 @@ pub struct Document {
 }
 
 /// The texts of the cover, besides the title and the contents. Those that are empty aren't printed.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Cover {
     pub client: String,
     /// The kind of document, and the month of its result.
@@ -55,7 +56,7 @@ pub struct Cover {
 }
 
 /// A section of a report.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct DocumentSection {
     pub heading: String,
     /// A small chart beside the heading. The blocks say the same in words.
@@ -65,7 +66,8 @@ pub struct DocumentSection {
 }
 
 /// A piece of a section.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[serde(tag = "kind", content = "content", rename_all = "kebab-case")]
 pub enum Block {
     /// A heading within the section.
     Heading(String),
@@ -85,34 +87,46 @@ pub enum Block {
     Chart(ChartScene),
     /// An emphasised paragraph: its first words, and the rest.
     Callout([String; 2]),
-    /// A warning.
-    Note(String),
     /// Lines for signatures, each with a name.
     Signatures(Vec<String>),
 }
 
 /// A finding with a labelled paragraph for each of its parts.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct FindingSheet {
     /// `None` once it is fixed.
     pub severity: Option<Severity>,
     pub title: String,
     /// Its number, and the subjects behind it.
     pub reference: String,
-    pub fields: Vec<(String, String)>,
-    /// The photos of its checks, each with its caption.
-    pub photos: Vec<(String, Arc<Photo>)>,
-    /// Number of the fields above them.
-    pub photos_after: usize,
+    pub fields: Vec<SheetField>,
 }
 
-impl FindingSheet {
-    /// Returns the label beside its title, with the colours of background and text.
-    pub(crate) fn badge(&self) -> (&'static str, [&'static str; 2]) {
-        match self.severity {
-            Some(it) => (labels::severity(it), severity_colors(it)),
-            None => (tr!("board-fixed"), ["#def2e5", GOOD]),
-        }
+/// A labelled paragraph, with photos below it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SheetField {
+    pub label: String,
+    pub text: String,
+    pub photos: Vec<SheetPhoto>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SheetPhoto {
+    /// Name of the attached file, which describes it to a screen reader.
+    pub name: String,
+    /// Width and height on the page, in pixels.
+    pub size: (u32, u32),
+    /// The name under which the PDF's template reads it.
+    pub(crate) path: String,
+    #[serde(skip)]
+    pub(crate) jpeg: Arc<[u8]>,
+}
+
+/// Returns the label beside the title of a finding, with the colours of background and text.
+pub(crate) fn badge(severity: Option<Severity>) -> (&'static str, [&'static str; 2]) {
+    match severity {
+        Some(it) => (labels::severity(it), severity_colors(it)),
+        None => (tr!("board-fixed"), ["#def2e5", GOOD]),
     }
 }
 
@@ -151,7 +165,7 @@ pub(crate) fn to_float(count: usize) -> f32 {
 }
 
 /// Position of a level on its scale, or of a tier among all tiers.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct ScalePosition {
     /// Index from the lowest level, which has 0.
     pub index: usize,
@@ -160,7 +174,7 @@ pub struct ScalePosition {
 }
 
 /// Rows and columns.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Table {
     /// Caption; empty if the heading is sufficient.
     pub caption: String,
@@ -171,7 +185,7 @@ pub struct Table {
 }
 
 /// A column.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DocumentColumn {
     pub title: String,
     /// Width relative to the other columns.
@@ -181,7 +195,8 @@ pub struct DocumentColumn {
 }
 
 /// Alignment of a cell.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum CellAlign {
     /// Left, for text.
     Start,
@@ -190,13 +205,14 @@ pub enum CellAlign {
 }
 
 /// A cell, with a paragraph for each of its lines.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct DocumentCell {
     pub lines: Vec<(LineStyle, String)>,
 }
 
 /// The look of a line in a cell. The text makes sense without it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(tag = "kind", content = "content", rename_all = "kebab-case")]
 pub enum LineStyle {
     Plain,
     Strong,
@@ -241,11 +257,11 @@ impl DocumentCell {
 
 impl Document {
     /// Returns the photos of all findings, in order.
-    pub(crate) fn photos(&self) -> impl Iterator<Item = &Photo> {
+    pub(crate) fn photos(&self) -> impl Iterator<Item = &SheetPhoto> {
         let blocks = self.sections.iter().flat_map(|it| &it.blocks);
         let sheets =
             blocks.filter_map(|it| if let Block::Finding(it) = it { Some(it) } else { None });
-        sheets.flat_map(|it| &it.photos).map(|(_, photo)| photo.as_ref())
+        sheets.flat_map(|it| &it.fields).flat_map(|it| &it.photos)
     }
 
     /// Returns the headings that the cover lists; none without a cover.

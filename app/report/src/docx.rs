@@ -13,10 +13,7 @@ mod markup;
 mod page;
 pub(crate) mod plain;
 
-use muster_core::{
-    charts::ChartScene,
-    text::{i18n::tr, labels},
-};
+use muster_core::{charts::ChartScene, text::i18n::tr};
 use muster_pdf_call::PdfError;
 use muster_scoring::answer::judgement::Severity;
 
@@ -28,10 +25,9 @@ use super::{
     ReportError,
     document::{
         ALERT, Block, CellAlign, Document, DocumentCell, FindingSheet, LineStyle, ScalePosition,
-        Table, severity_colors,
+        Table, badge,
     },
     logo::{LogoKind, picture_size},
-    photos::printed_size,
 };
 
 /// Width between the margins, in twentieths of a point.
@@ -134,7 +130,6 @@ impl WordFile {
         match block {
             Block::Heading(text) => self.push_text(Style::Heading2, text),
             Block::Text(text) => self.push_text(Style::Normal, text),
-            Block::Note(text) => self.push_text(Style::Note, text),
             Block::Callout([lead, text]) => {
                 let runs = [Run::text(&format!("{lead} ")).bold(), Run::text(text)];
                 let mut table = WordTable::new(TableStyle::OpenTable, &[WIDTH]);
@@ -164,18 +159,19 @@ impl WordFile {
     /// Writes a finding, which stays on one page if it fits.
     fn finding(&mut self, finding: &FindingSheet) {
         let heading = Paragraph::text(Style::Heading2, &format!("{}  ", finding.title));
-        self.push(heading.run(badge_run(finding.badge())));
+        self.push(heading.run(severity_run(finding.severity)));
         self.push(Paragraph::text(Style::Aside, &finding.reference).keep_with_next());
-        let table = label_table(&finding.fields, finding.fields.len().saturating_sub(1), |nth| {
-            let photos = finding.photos.iter().filter(|_| nth + 1 == finding.photos_after);
-            let lines = photos.map(|(caption, photo)| {
-                let picture =
-                    self.picture(LogoKind::Jpeg, photo.jpeg.to_vec(), printed_size(photo), caption);
-                let picture = Paragraph::new(Style::Normal).run(picture).keep_with_next();
-                [picture, Paragraph::text(Style::Aside, caption)]
-            });
-            lines.collect()
-        });
+        let mut table = label_table();
+        for (nth, field) in (1..).zip(&finding.fields) {
+            table.push_row(label_row(&field.label, &field.text, nth < finding.fields.len()));
+            for it in &field.photos {
+                let picture = self.picture(LogoKind::Jpeg, it.jpeg.to_vec(), it.size, &it.name);
+                table.push_row([
+                    Cell::new([]),
+                    Cell::new([Paragraph::new(Style::Normal).run(picture)]),
+                ]);
+            }
+        }
         self.push_table_and_gap(table);
     }
 
@@ -185,7 +181,9 @@ impl WordFile {
     }
 
     fn facts(&mut self, all: &[(String, String)]) {
-        self.push_table_and_gap(label_table(all, 0, |_| Vec::new()));
+        let mut table = label_table();
+        all.iter().for_each(|(label, value)| table.push_row(label_row(label, value, false)));
+        self.push_table_and_gap(table);
     }
 
     fn table(&mut self, table: &Table) {
@@ -218,25 +216,16 @@ impl WordFile {
     }
 }
 
-/// Returns a table of labels and values. The first `kept` rows stay on the page of the next one.
-/// `below` returns the pictures that follow a row, each with its caption.
-fn label_table(
-    all: &[(String, String)],
-    kept: usize,
-    mut below: impl FnMut(usize) -> Vec<[Paragraph; 2]>,
-) -> WordTable {
-    let mut table = WordTable::new(TableStyle::OpenTable, &[LABEL_WIDTH, WIDTH - LABEL_WIDTH]);
-    for (nth, (label, value)) in all.iter().enumerate() {
-        let runs = [Run::text(label).color(MUTED), Run::text(value)];
-        let lines = runs.map(|it| Paragraph::new(Style::Cell).run(it));
-        table.push_row(
-            lines.map(|it| Cell::new([if nth < kept { it.keep_with_next() } else { it }])),
-        );
-        for picture in below(nth) {
-            table.push_row([Cell::new([]), Cell::new(picture)]);
-        }
-    }
-    table
+fn label_table() -> WordTable {
+    WordTable::new(TableStyle::OpenTable, &[LABEL_WIDTH, WIDTH - LABEL_WIDTH])
+}
+
+/// Returns a row of such a table. If it `is_kept`, it stays on the page of the next one.
+fn label_row(label: &str, value: &str, is_kept: bool) -> [Cell; 2] {
+    [Run::text(label).color(MUTED), Run::text(value)].map(|run| {
+        let line = Paragraph::new(Style::Cell).run(run);
+        Cell::new([if is_kept { line.keep_with_next() } else { line }])
+    })
 }
 
 fn cell(cell: &DocumentCell, align: CellAlign) -> Cell {
@@ -262,10 +251,7 @@ fn level_marks(position: ScalePosition) -> [Run; 2] {
     [Run::text(&"■".repeat(filled)).color(ACCENT), Run::text(&rest).color("#d9d9d4")]
 }
 
-fn severity_run(severity: Severity) -> Run {
-    badge_run((labels::severity(severity), severity_colors(severity)))
-}
-
-fn badge_run((label, [fill, ink]): (&str, [&str; 2])) -> Run {
+fn severity_run(severity: impl Into<Option<Severity>>) -> Run {
+    let (label, [fill, ink]) = badge(severity.into());
     Run::text(&format!(" {label} ")).size(18).color(ink).fill(fill)
 }

@@ -5,7 +5,6 @@
 //! Everything else is in `record`.
 
 mod basis;
-mod chapters;
 mod participants;
 mod signers;
 mod values;
@@ -14,10 +13,9 @@ use std::sync::Arc;
 
 use muster_base::{ids::FrameworkHash, time::Date};
 use muster_core::{
-    brief::{Brief, BriefCheck, cited_checks, with_signed_targets},
+    brief::{Brief, BriefCheck, DimensionRatings, cited_checks, with_signed_targets},
     plan::PlanView,
     result::{
-        page::BoardSummary,
         remarks,
         seal::SealNotice,
         site_comparison::SiteComparison,
@@ -27,16 +25,16 @@ use muster_core::{
 };
 use muster_model::{
     control::{ReviewState, op::Secrecy},
-    snapshot::{Phase, Review, ReviewKind, Workspace},
+    snapshot::{Phase, Review, ReviewKind, Workspace, findings::Shortfall},
 };
-use muster_scoring::{answer::judgement::JudgementKey, framework::Framework};
+use muster_scoring::{
+    answer::judgement::JudgementKey,
+    framework::{Framework, Node},
+};
 use muster_system::local_time;
 use serde::Serialize;
 
-pub(super) use self::{
-    chapters::{DimensionFacts, SubjectFacts},
-    values::{CountedValue, ValueState, gather_values, state_and_value},
-};
+pub(super) use self::values::{CountedValue, ValueState, gather_values, state_and_value};
 use self::{participants::Participant, signers::Signers};
 use super::ReportSource;
 
@@ -50,14 +48,15 @@ pub(super) struct ReportFacts {
     pub(super) review: ReviewFacts,
     /// The result; `None` while there is none or it may not be shown yet.
     pub(super) brief: Option<Brief>,
-    /// The brief with the plan.
-    pub(super) page: Option<BoardSummary>,
     /// The other sites as they are now, whatever was signed.
     pub(super) sites: Option<SiteComparison>,
     /// Titles of the earlier reviews that come from a table of another tool.
     pub(super) imported_reviews: Vec<String>,
     pub(super) values: Vec<CountedValue>,
-    pub(super) dimensions: Vec<DimensionFacts>,
+    /// The dimensions that have a question in the review, in the order of the framework.
+    pub(super) dimensions: Vec<DimensionRatings>,
+    /// The gaps as they were rated.
+    pub(super) gaps: Vec<Shortfall>,
     pub(super) participants: Vec<Participant>,
     /// Sentences on how the ratings came about.
     pub(super) basis: Vec<String>,
@@ -66,7 +65,7 @@ pub(super) struct ReportFacts {
     /// Sentence about targets that were changed after the review was closed.
     pub(super) later_targets: Option<String>,
     /// The findings with their actions, on the day of the report.
-    pub(super) plan: PlanView,
+    pub(super) plan: Arc<PlanView>,
     /// The checks that it cites.
     pub(super) checks: Vec<BriefCheck>,
     pub(super) standing: ReportStanding,
@@ -165,14 +164,15 @@ impl ReportFacts {
         let signed = with_signed_targets(source.workspace, source.review);
         let source = ReportSource { review: &signed, ..source };
         let ReportSource { workspace, review, framework } = source;
-        let brief = Brief::new(workspace, review);
+        let brief = Brief::new(workspace, review, today);
+        let plan = brief.as_ref().map(|it| Arc::clone(&it.plan));
         Self {
             workspace: workspace.name.clone(),
             assessment: assessment_facts(workspace, review),
             framework: framework_facts(framework),
             review: review_facts(workspace, review),
-            page: brief.as_ref().map(|it| BoardSummary::new(workspace, review, it, today)),
-            dimensions: brief.as_ref().map_or_default(|it| chapters::gather_dimensions(source, it)),
+            dimensions: brief.as_ref().map_or_default(|it| gather_dimensions(source, it)),
+            gaps: review.shortfalls(framework),
             brief,
             sites: SiteComparison::new(workspace, review),
             imported_reviews: std::iter::successors(Some(review), |it| workspace.review_before(it))
@@ -184,7 +184,7 @@ impl ReportFacts {
             basis: basis::describe_basis(source),
             irregularities: participants::count_irregularities(source),
             later_targets: labels::later_targets(framework, review),
-            plan: PlanView::new(workspace, review, today),
+            plan: plan.unwrap_or_else(|| Arc::new(PlanView::new(workspace, review, today))),
             checks: cited_checks(workspace, review),
             standing: source.standing(),
             signed_on: signed_on(workspace, review),
@@ -195,9 +195,7 @@ impl ReportFacts {
                 .map_or_else(|| Arc::new(framework.clone()), Arc::clone),
         }
     }
-}
 
-impl ReportFacts {
     /// Returns “Update of …”, if it is one.
     pub(super) fn name_update(&self) -> Option<String> {
         self.name_version().filter(|_| self.standing == ReportStanding::Update)
@@ -219,6 +217,15 @@ impl ReportFacts {
             brief.featured.retain(|it| !it.figure.is_empty());
         }
     }
+}
+
+fn gather_dimensions(source: ReportSource<'_>, brief: &Brief) -> Vec<DimensionRatings> {
+    let ReportSource { workspace, review, framework } = source;
+    let describe = |it: &Node| DimensionRatings::new(workspace, review, brief, &it.id);
+    let mut all: Vec<_> = framework.dimensions().iter().filter_map(describe).collect();
+    // The range of the answers would give single ones away.
+    all.iter_mut().flat_map(|it| &mut it.questions).for_each(|it| it.spread = None);
+    all
 }
 
 pub(super) fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {

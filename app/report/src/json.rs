@@ -59,19 +59,7 @@ pub(super) fn part_digests(body: &Value) -> BTreeMap<String, String> {
 
 /// Returns `value` as JSON with sorted keys and no whitespace.
 pub(super) fn canonical_json(value: &Value) -> String {
-    match value {
-        Value::Object(all) => {
-            let sorted: BTreeMap<&String, &Value> = all.iter().collect();
-            let pair = |(key, it): (&String, &Value)| {
-                format!("{}:{}", Value::String(key.clone()), canonical_json(it))
-            };
-            let pairs: Vec<String> = sorted.into_iter().map(pair).collect();
-            format!("{{{}}}", pairs.join(","))
-        }
-        Value::Array(all) => {
-            let items: Vec<String> = all.iter().map(canonical_json).collect();
-            format!("[{}]", items.join(","))
-        }
-        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => value.to_string(),
-    }
+    let mut sorted = value.clone();
+    sorted.sort_all_objects();
+    sorted.to_string()
 }

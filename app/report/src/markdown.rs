@@ -1,12 +1,15 @@
 //! A document as Markdown. Charts are described in text.
 
 use data_encoding::BASE64;
-use muster_core::result::page::{Mark, PageParagraph};
-use muster_core::text::{i18n::tr, labels};
+use muster_core::{
+    brief::page::{Mark, PageParagraph},
+    text::{i18n::tr, labels},
+};
 
 use super::{
     document::{
         Block, CellAlign, Cover, Document, DocumentCell, DocumentColumn, DocumentSection, Table,
+        badge,
     },
     page::{PrintedList, PrintedPage, PrintedRow, print_mark},
 };
@@ -117,7 +120,6 @@ fn write_block(out: &mut String, block: &Block) {
     match block {
         Block::Heading(text) => write_line(out, &format!("\n### {}", escape_markdown(text))),
         Block::Text(text) => write_line(out, &format!("\n{}", escape_markdown(text))),
-        Block::Note(text) => write_line(out, &format!("\n> {}", escape_markdown(text))),
         Block::Callout([lead, text]) => {
             write_paragraph(out, &format!("> **{}** ", escape_markdown(lead)), text);
         }
@@ -130,12 +132,13 @@ fn write_block(out: &mut String, block: &Block) {
         Block::Facts(all) => write_facts(out, all),
         Block::Aside(text) => write_line(out, &format!("\n*{}*", escape_markdown(text))),
         Block::Finding(it) => {
-            write_block(out, &Block::Heading(format!("{} · {}", it.title, it.badge().0)));
+            write_block(out, &Block::Heading(format!("{} · {}", it.title, badge(it.severity).0)));
             write_paragraph(out, "", &it.reference);
-            write_facts(out, &it.fields);
-            for (caption, photo) in &it.photos {
-                let [caption, data] = [escape_markdown(caption), BASE64.encode(&photo.jpeg)];
-                write_line(out, &format!("\n![{caption}](data:image/jpeg;base64,{data})"));
+            let fields = it.fields.iter().map(|it| (it.label.clone(), it.text.clone()));
+            write_facts(out, &fields.collect::<Vec<_>>());
+            for photo in it.fields.iter().flat_map(|it| &it.photos) {
+                let [name, data] = [escape_markdown(&photo.name), BASE64.encode(&photo.jpeg)];
+                write_line(out, &format!("\n![{name}](data:image/jpeg;base64,{data})"));
             }
         }
         Block::Table(it) => write_table(out, it),

@@ -2,8 +2,11 @@
 //! sheet rather than cut a sentence.
 
 use muster_core::{
+    brief::{
+        Brief, Topic,
+        page::{Mark, OpenItem, PageEntry, PageParagraph},
+    },
     charts::{ChartScene, scores::draw_scores},
-    result::page::{BoardSummary, Mark, OpenItem, PageEntry, PageParagraph},
     text::{
         i18n::tr,
         labels::{self, join_filled},
@@ -51,7 +54,6 @@ pub struct PrintedPage {
     pub decision: Option<[String; 3]>,
     /// Heading of the chart, and its rows for formats without pictures.
     pub scores: PrintedList,
-    #[serde(skip)]
     pub chart: Option<ChartScene>,
     pub essentials: PrintedList,
     pub above_rows: Vec<PageParagraph>,
@@ -88,9 +90,10 @@ pub struct PrintedRow {
 }
 
 impl PrintedPage {
-    pub(crate) fn new(page: &BoardSummary, frame: PageFrame) -> Self {
-        let (scores, chart) = print_scores(page);
-        let heading = match page.rows() {
+    pub(crate) fn new(brief: &Brief, frame: PageFrame) -> Self {
+        let (page, total) = (&brief.page, brief.plan.total().describe_now());
+        let (scores, chart) = print_scores(brief);
+        let heading = match brief.rows() {
             [] => "",
             rows if rows.iter().any(|it| it.state == Some(FindingState::Accepted)) => {
                 tr!("board-open-and-accepted")
@@ -98,13 +101,13 @@ impl PrintedPage {
             [first, ..] if first.finding.is_some() => tr!("board-open"),
             _ => tr!("brief-field-planned"),
         };
-        let title = page.title();
+        let title = join_filled(&[&page.headline, &page.status], ".\n") + ".";
         let longest = title.lines().map(|it| it.chars().count()).max().unwrap_or(0);
-        let [summary, remark] = print_lead(page);
-        let mut below_rows = [page.rest(), page.revisions(), page.achievements()].concat();
-        if page.open.is_empty() && !page.total.is_empty() {
+        let [summary, remark] = print_lead(brief);
+        let mut below_rows = [brief.rest(), brief.revisions(), brief.achievements()].concat();
+        if page.open.is_empty() && !total.is_empty() {
             let lead = format!("{}:", tr!("board-total"));
-            below_rows.push(PageParagraph { lead, text: page.total.clone(), ..Default::default() });
+            below_rows.push(PageParagraph { lead, text: total.clone(), ..Default::default() });
         }
         Self {
             frame,
@@ -113,16 +116,16 @@ impl PrintedPage {
             has_long_title: longest > TITLE_LINES[0],
             summary,
             remark,
-            decision: print_decision(&page.decision),
+            decision: print_decision(brief.decision()),
             scores,
             chart,
             essentials: print_essentials(&page.essentials),
-            above_rows: page.changes(),
+            above_rows: brief.changes(),
             open_heading: heading.to_owned(),
-            total: print_total(page),
-            rows: page.rows().iter().map(PrintedRow::new).collect(),
+            total: print_total(brief),
+            rows: brief.rows().iter().map(PrintedRow::new).collect(),
             below_rows,
-            footnote: page.footnote.clone(),
+            footnote: brief.say(&Topic::FOOTNOTE),
         }
     }
 
@@ -178,31 +181,33 @@ pub(crate) fn print_mark(mark: Mark) -> (&'static str, Option<&'static str>) {
 }
 
 /// Returns the total that stands above the rows; empty if there are none.
-fn print_total(page: &BoardSummary) -> String {
-    if page.total.is_empty() || page.open.is_empty() {
+pub(crate) fn print_total(brief: &Brief) -> String {
+    let (page, done, total) = (&brief.page, brief.other_work(), brief.plan.total().describe_now());
+    if total.is_empty() || page.open.is_empty() {
         String::new()
-    } else if page.fixed.entries.iter().chain(&page.done.entries).all(|it| it.cost.is_empty()) {
-        tr!("plan-total", sum = &page.total)
+    } else if page.fixed.entries.iter().chain(&done.entries).all(|it| it.cost.is_empty()) {
+        tr!("plan-total", sum = total)
     } else if page.open.iter().all(|it| it.cost.is_empty()) {
         // Beside the open findings, it would be taken for the money that is still needed.
-        tr!("board-total-all-done", sum = &page.total)
+        tr!("board-total-all-done", sum = total)
     } else {
-        tr!("board-total-with-done", sum = &page.total)
+        tr!("board-total-with-done", sum = total)
     }
 }
 
 /// Returns the first line below the headline, and a smaller one: the facilitator's words and
 /// Muster's, or only Muster's.
-fn print_lead(page: &BoardSummary) -> [String; 2] {
+fn print_lead(brief: &Brief) -> [String; 2] {
+    let page = &brief.page;
     // The heading of the chart has the change of the score, unless the chart shows another measure.
     let change = match (&page.other_measure, page.standing.change.as_str()) {
         (None, _) | (_, "") => String::new(),
         (Some(_), _) => format!("{}.", page.standing.describe_score()),
     };
-    if page.summary.is_empty() {
-        return [page.explain_tier(), change];
+    if brief.summary.is_empty() {
+        return [brief.explain_tier(), change];
     }
-    [page.dated_summary(), join_filled(&[&change, &page.explain_tier()], " ")]
+    [brief.dated_summary(), join_filled(&[&change, &brief.explain_tier()], " ")]
 }
 
 fn print_decision(text: &str) -> Option<[String; 3]> {
@@ -212,8 +217,9 @@ fn print_decision(text: &str) -> Option<[String; 3]> {
 }
 
 /// Draws the dimensions. If there are too many, the weakest stay.
-fn print_scores(page: &BoardSummary) -> (PrintedList, Option<ChartScene>) {
-    let mut chart = page.chart();
+fn print_scores(brief: &Brief) -> (PrintedList, Option<ChartScene>) {
+    let page = &brief.page;
+    let mut chart = brief.chart();
     let all = chart.rows.len();
     if all > DIMENSIONS {
         chart.rows.retain(|it| it.now.is_some());

@@ -83,7 +83,7 @@ fn typeset_job(
     let files = logo.into_iter().chain([("report.json", json.as_bytes())]);
     let date = document.date.parse::<Date>().ok().map(Date::parts);
     let files = files.map(|(name, bytes)| (name.to_owned(), ByteBuf::from(bytes)));
-    let photos = document.photos().enumerate().map(|(nth, it)| (photo_name(nth), it.jpeg.clone()));
+    let photos = document.photos().map(|it| (it.path.clone(), ByteBuf::from(&*it.jpeg)));
     TypesetJob {
         source: TEMPLATE.concat(),
         files: files.chain(photos).collect(),
@@ -91,9 +91,4 @@ fn typeset_job(
         identity: format!("{}\n{}\n{}", document.title, document.subtitle, document.footer),
         date: date.map(|(year, month, day)| (year.into(), month, day)),
     }
-}
-
-/// Returns the name under which the template reads the document's `nth` photo.
-fn photo_name(nth: usize) -> String {
-    format!("photo-{nth}.jpg")
 }

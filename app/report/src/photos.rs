@@ -8,14 +8,16 @@ use muster_pdf_call::Photo;
 use muster_scoring::answer::evidence::{Evidence, FileRef};
 use muster_sync::node::NodeHandle;
 
-use crate::{ReportError, ReportOptions, ReportSource, package::with_rated_review};
+use crate::{
+    ReportError, ReportOptions, ReportSource, document::SheetPhoto, package::with_rated_review,
+};
 
 const EXTENSIONS: [&str; 5] = ["jpg", "jpeg", "png", "gif", "webp"];
 /// Maximum width and height on the page, in pixels at 96 to the inch.
 const FRAME: (u32, u32) = (250, 280);
 
-/// The photos by their files. `None` stands for one that is damaged, or not on this device.
-pub type Photos = BTreeMap<FileId, Option<Arc<Photo>>>;
+/// The photos by their files, without those that are damaged or not on this device.
+pub type Photos = BTreeMap<FileId, SheetPhoto>;
 
 /// Prepares the photos of the findings in the report, and returns them with the names of those
 /// that can't be shown.
@@ -32,8 +34,10 @@ pub(crate) async fn load_photos(
     for file in files {
         let opened = node.open_file(source.workspace.id, file.id).await.ok();
         let photo = opened.and_then(|it| muster_pdf_call::shrink_photo(it.bytes).ok());
-        unusable.extend(photo.is_none().then_some(file.name));
-        photos.insert(file.id, photo.map(Arc::new));
+        match photo {
+            Some(photo) => photos.extend([(file.id, place(photo, file))]),
+            None => unusable.push(file.name),
+        }
     }
     Ok((photos, unusable))
 }
@@ -49,9 +53,10 @@ fn list_photos(ReportSource { workspace, review, .. }: ReportSource<'_>) -> Vec<
     files.filter(is_photo).collect()
 }
 
-/// Returns the width and height of `photo` on the page, in pixels.
-pub(crate) fn printed_size(photo: &Photo) -> (u32, u32) {
+fn place(photo: Photo, file: FileRef) -> SheetPhoto {
     let (width, height) = (photo.size.0.max(1), photo.size.1.max(1));
     let printed = FRAME.0.min(width * FRAME.1 / height).max(1);
-    (printed, (printed * height / width).clamp(1, FRAME.1))
+    let size = (printed, (printed * height / width).clamp(1, FRAME.1));
+    let jpeg = Arc::from(photo.jpeg.as_slice());
+    SheetPhoto { name: file.name, size, path: format!("{}.jpg", file.id), jpeg }
 }

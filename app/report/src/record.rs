@@ -14,15 +14,12 @@ use std::sync::Arc;
 
 use muster_base::time::Date;
 use muster_core::{
-    brief::{
-        Brief, BriefCheck, Calculation, cited_checks, describe_recalculation, with_signed_targets,
-    },
+    brief::{BriefCheck, Calculation, cited_checks, describe_recalculation, with_signed_targets},
     collect::late::DecisionFormatter,
-    plan::PlanView,
-    result::remarks,
+    plan::{PlanView, WithdrawnFinding},
+    result::{remarks, version::describe_update},
     text::{i18n::tr, labels, promise},
 };
-use muster_core::{plan::WithdrawnFinding, result::version::describe_update};
 use muster_model::snapshot::LaneView;
 use muster_scoring::framework::Framework;
 use serde::Serialize;
@@ -107,7 +104,7 @@ pub(super) struct RecordedReview {
 impl RecordFacts {
     pub(super) fn new(source: ReportSource<'_>, plan_day: Date) -> Self {
         let ReportSource { workspace, review, framework } = source;
-        let brief = Brief::new(workspace, review);
+        let result = Calculation::of_review(workspace, review);
         let plan = PlanView::new(workspace, review, plan_day);
         let name = |it| source.name_of(it);
         let formatter = DecisionFormatter { framework, name: &name };
@@ -128,8 +125,11 @@ impl RecordFacts {
             assessment: facts::assessment_facts(workspace, review),
             framework: facts::framework_facts(framework),
             review: recorded,
-            summary: brief.as_ref().map_or_default(|it| it.summary.clone()),
-            result: brief.map(|it| it.calculation),
+            summary: result
+                .as_ref()
+                .and(workspace.written_summary(review))
+                .map_or_default(|it| it.text),
+            result,
             checks,
             other_checks,
             withdrawn_findings: plan.withdrawn.clone(),

@@ -18,6 +18,7 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
+    brief::page::FurtherGaps,
     navigation::screen::Screen,
     next_step::NextStep,
     plan::{
@@ -26,7 +27,6 @@ use muster_core::{
         add_action::AddAction,
         owners::{OwnerSuggestion, suggest_owners},
     },
-    result::page::FurtherGaps,
     setup::defaults,
     text::{day::format_near_day, i18n::tr, labels::join_filled},
 };

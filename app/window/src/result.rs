@@ -19,15 +19,13 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
-    brief::Brief,
+    brief::{
+        Brief,
+        page::{FurtherGaps, PageParagraph},
+    },
     navigation::screen::Screen,
     next_step::NextStep,
-    result::{
-        page::{BoardSummary, FurtherGaps, PageParagraph},
-        remarks,
-        seal::SealNotice,
-        version,
-    },
+    result::{remarks, seal::SealNotice, version},
     text::{i18n::tr, labels},
 };
 use muster_model::snapshot::{Phase, visible::Reading};
@@ -85,7 +83,6 @@ impl ResultState {
 /// Content of the page.
 #[derive(Debug)]
 struct ResultPage {
-    view: BoardSummary,
     brief: Brief,
     sealed_notice: Option<SealNotice>,
     /// Sentences about changes since the signature, and corrections of this review and of earlier
@@ -101,7 +98,7 @@ impl ResultPage {
         let review = shown.review;
         let (source, day) = version::result_source(shown.workspace, review, today);
         let workspace = source.as_ref();
-        let brief = Brief::current(workspace, review)?;
+        let brief = Brief::current(workspace, review, day)?;
         // A new review begins with the decisions of the previous one. By themselves they are no
         // result.
         let is_new =
@@ -110,7 +107,6 @@ impl ResultPage {
             || !review.respondents().is_empty()
             || (brief.calculation.coverage.answered > 0 && !is_new);
         has_answers.then_some(Self {
-            view: BoardSummary::new(workspace, review, &brief, day),
             brief,
             corrections: version::describe_update(workspace, review, day)
                 .into_iter()
@@ -159,15 +155,15 @@ pub fn ui(
             banner::ui(ui, cx, shown, page);
             let unfolded = &mut cx.page_state.page.questions;
             unfolded.follow(shown);
-            cards::ui(ui, &mut cards::Cards { view: &page.view, framework, unfolded });
+            cards::ui(ui, &mut cards::Cards { brief: &page.brief, framework, unfolded });
             questions::ui(ui, cx, shown, page);
             let unfolded = &mut cx.page_state.page.questions;
-            cards::draw_changes(ui, &mut cards::Cards { view: &page.view, framework, unfolded });
+            cards::draw_changes(ui, &mut cards::Cards { brief: &page.brief, framework, unfolded });
             ui.add_space(theme::XS);
             if page.is_overtaken {
-                draw_signed_findings(ui, &page.view);
+                draw_signed_findings(ui, &page.brief);
             } else {
-                draw_findings(ui, cx, &page.view.gaps);
+                draw_findings(ui, cx, &page.brief.page.gaps);
             }
             more::draw_footer(ui, cx, shown, page);
             return;
@@ -191,9 +187,13 @@ pub fn ui(
 }
 
 /// Lists the findings as they were signed. Plan has today's.
-fn draw_signed_findings(ui: &mut Ui, view: &BoardSummary) {
+fn draw_signed_findings(ui: &mut Ui, brief: &Brief) {
+    let view = &brief.page;
     if !view.open.is_empty() {
-        text::heading(ui, &tr!("results-findings-as-signed", day = labels::format_day(view.day)));
+        text::heading(
+            ui,
+            &tr!("results-findings-as-signed", day = labels::format_day(brief.plan.day)),
+        );
     }
     for item in &view.open {
         layout::rule(ui);
@@ -211,7 +211,7 @@ fn draw_signed_findings(ui: &mut Ui, view: &BoardSummary) {
             &labels::join_filled(&[&item.describe_work().join("; "), &item.due, &item.cost], " · "),
         );
     }
-    for line in view.revisions().iter().map(PageParagraph::to_line).chain([view.gaps.describe()]) {
+    for line in brief.revisions().iter().map(PageParagraph::to_line).chain([view.gaps.describe()]) {
         text::optional(ui, text::body, &line);
     }
 }

@@ -159,7 +159,7 @@ board-fixed-step = { $title }: ein Schritt erledigt
 board-unrated-again = Nicht neu bewertet, obwohl zuletzt schwach: { $names }.
 board-acceptance-ended = Akzeptanz abgelaufen
 board-withdrawn = Seit der Freigabe zurückgenommen
-board-lowered = Seit der Freigabe herabgestuft
+board-lowered = Weniger schwer als bei der Unterschrift
 board-critical-withdrawn = { $n ->
     [one] Eine kritische Feststellung wurde zurückgenommen
    *[other] { $n } kritische Feststellungen wurden zurückgenommen
@@ -189,3 +189,11 @@ board-lead-alone = { $n ->
 } der bewerteten Fragen hat nur die Leitung beantwortet.
 board-fixed = Behoben
 board-fixed-retested = { $title }, nachgeprüft
+board-percent-needed = Der nächste Status, „{ $tier }“, verlangt { $score } %.
+board-clauses-unrated = Die Abschnitte 4 bis 10 sind nicht bewertet. Eine Zertifizierung verlangt sie alle.
+board-clauses-open = Nicht bereit für eine Zertifizierung: Sie verlangt alle { $of } Anforderungen der Abschnitte 4 bis 10, umgesetzt { $n ->
+    [one] ist eine
+   *[other] sind { $n }
+}.
+board-list-in = { $list } im { $month }
+board-was-before-retest = vor der Nachprüfung { $value }

@@ -79,3 +79,4 @@ caution-unsent = Auf einem Computer von { $names } liegen weitere Antworten, die
 caution-unsent-means = Sie zählen erst, wenn sie dort gesendet werden.
 caution-drafts-on-device = Auf „{ $device }“ liegen Antworten, die nicht gesendet wurden
 caution-drafts-on-device-means = Sie müssen erneut gegeben werden.
+caution-exclusions-means = Die Erklärung zur Anwendbarkeit druckt keine Worte der Befragten. Ohne eigene Begründung bleibt die Zelle leer.

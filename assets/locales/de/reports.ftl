@@ -179,9 +179,9 @@ reports-phase-only = Nächste Schritte
 reports-suggestions = Schritte ohne Verantwortliche sind Vorschläge.
 reports-confirm-done = Die als erledigt gemeldete Arbeit bestätigen
 reports-more-steps = { $n ->
-    [one] Darauf folgt ein weiterer Schritt.
-   *[other] Darauf folgen { $n } weitere Schritte.
-}
+    [one] Ein weiterer Schritt steht
+   *[other] { $n } weitere Schritte stehen
+} in den Kapiteln.
 reports-closed-actions = Abgeschlossene Maßnahmen
 reports-barrier = Hindernis: { $title }.
 reports-no-score = Für einen Wert ist zu wenig bewertet.
@@ -224,3 +224,4 @@ reports-check-retests = Nachprüfung von
 reports-check-withdrawn = Nach dem Durchgang zurückgenommen: { $check }
 reports-trend-imported = importiert
 reports-framework-credit = Herkunft des Rahmenwerks
+reports-named-changes = Die Zusammenfassung nennt nur Änderungen um einen ganzen Reifegrad, und einen Anstieg nur, wenn Gleiches verglichen wird.

@@ -156,7 +156,7 @@ board-fixed-step = { $title }: one step done
 board-unrated-again = Not rated again, although weak before: { $names }.
 board-acceptance-ended = acceptance ended
 board-withdrawn = Withdrawn since signing
-board-lowered = Severity lowered since signing
+board-lowered = Less severe than when signed
 board-critical-withdrawn = { $n ->
     [one] One critical finding was withdrawn
    *[other] { $n } critical findings were withdrawn
@@ -186,3 +186,11 @@ board-lead-alone = The lead alone answered { $n ->
 } of the rated questions.
 board-fixed = Fixed
 board-fixed-retested = { $title }, retested
+board-percent-needed = The next status, “{ $tier }”, needs { $score } %.
+board-clauses-unrated = Clauses 4 to 10 haven't been assessed, and certification needs all of them.
+board-clauses-open = Not ready for certification: it needs all { $of } requirements of clauses 4 to 10, and { $n ->
+    [one] one is
+   *[other] { $n } are
+} implemented.
+board-list-in = { $list } in { $month }
+board-was-before-retest = was { $value } before its retest

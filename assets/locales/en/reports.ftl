@@ -169,16 +169,16 @@ reports-interval = Interval
 reports-subject = Subject and rating
 reports-assessment = Assessment
 reports-phase-urgent = First: what can hurt most
-reports-phase-tier = Then: what { $tier } still needs
-reports-phase-tier-first = First: what { $tier } still needs
+reports-phase-tier = Then: what “{ $tier }” still needs
+reports-phase-tier-first = First: what “{ $tier }” still needs
 reports-phase-later = After that
 reports-phase-only = Next steps
 reports-suggestions = Steps without an owner are suggestions.
 reports-confirm-done = Confirm the work that was reported done
 reports-more-steps = { $n ->
-    [one] One more step follows these.
-   *[other] { $n } more steps follow these.
-}
+    [one] One more step is
+   *[other] { $n } more steps are
+} in the chapters.
 reports-closed-actions = Closed actions
 reports-barrier = Barrier: { $title }.
 reports-no-score = Too little is rated for a score.
@@ -221,3 +221,4 @@ reports-check-retests = Retest of
 reports-check-withdrawn = Withdrawn after the review: { $check }
 reports-trend-imported = imported
 reports-framework-credit = The framework's credit
+reports-named-changes = The summary names only changes of a whole level, and a rise only if it compares like with like.

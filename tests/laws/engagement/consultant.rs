@@ -11,7 +11,6 @@ use muster_base::{
 use muster_core::{
     brief::Brief,
     plan::{PlanAction, PlanFinding, PlanView},
-    result::page::BoardSummary,
     setup::defaults,
 };
 use muster_model::{
@@ -384,8 +383,7 @@ impl Consultant {
     /// Returns the outcome of the check that today's page has for the finding that begins with
     /// `title`.
     pub(super) fn evidence(&self, title: &str) -> String {
-        let brief = Brief::new(&self.workspace, &self.review()).unwrap();
-        let page = BoardSummary::new(&self.workspace, &self.review(), &brief, self.now.date());
+        let page = Brief::new(&self.workspace, &self.review(), self.now.date()).unwrap().page;
         page.open.into_iter().find(|it| it.title.starts_with(title)).unwrap().evidence
     }
 }

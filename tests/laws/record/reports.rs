@@ -3,11 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_base::{ids::ReviewId, time::Date};
-use muster_core::{
-    brief::Brief,
-    plan::PlanView,
-    result::{page::BoardSummary, version},
-};
+use muster_core::{brief::Brief, plan::PlanView, result::version};
 use muster_model::{
     content::finding::FindingState,
     control::ReviewState,
@@ -16,7 +12,6 @@ use muster_model::{
     snapshot::{Workspace, reports::ReportVersion},
 };
 use muster_report::{ReportKind, ReportOptions};
-use serde_json::json;
 
 use super::{LEAD, Team};
 use crate::files::read_file;
@@ -25,7 +20,7 @@ use crate::files::read_file;
 pub(super) struct PrintedReport {
     review: ReviewId,
     version: ReportVersion,
-    page: BoardSummary,
+    page: Brief,
     /// The texts of the board summary, the slides and the report.
     files: [String; 3],
     /// The number of corrections in the series. A later one adds its notice to the files.
@@ -47,16 +42,10 @@ fn print(
     })
 }
 
-fn page_of(
-    workspace: &Workspace,
-    review: ReviewId,
-    version: ReportVersion,
-    today: Date,
-) -> BoardSummary {
+fn page_of(workspace: &Workspace, review: ReviewId, version: ReportVersion, today: Date) -> Brief {
     let workspace = &workspace.as_reported(&workspace.reviews[&review], version).unwrap();
     let review = &workspace.reviews[&review];
-    let brief = Brief::new(workspace, review).unwrap();
-    BoardSummary::new(workspace, review, &brief, version::plan_day(workspace, review, today))
+    Brief::new(workspace, review, version::plan_day(workspace, review, today)).unwrap()
 }
 
 fn count_corrections(workspace: &Workspace) -> usize {
@@ -79,7 +68,11 @@ impl Team {
         let version = ReportVersion::Signed(review.version());
         assert_eq!(version::usual_version(&workspace, &review, today), version);
         let page = page_of(&workspace, review.id, version, today);
-        assert_eq!(json!(page), json!(seen), "law 15: it isn't the page that she saw");
+        assert_eq!(
+            page.to_json()["page"],
+            seen.to_json()["page"],
+            "law 15: it isn't the page that she saw"
+        );
         self.signed = list.iter().map(|it| (it.id.clone(), it.severity)).collect();
         let files = print(&workspace, review.id, None, today);
         assert!(files.iter().all(|it| !it.contains("Update of")), "law 15: {files:?}");
@@ -100,8 +93,9 @@ impl Team {
         let signed = self.printed.last().unwrap();
         let page = page_of(&workspace, review.id, ReportVersion::Today, today);
         if files == signed.files {
-            let then = page_of(&workspace, review.id, ReportVersion::Today, signed.page.day);
-            let words = |it: BoardSummary| (it.open, it.fixed, it.summary, it.decision);
+            let then = page_of(&workspace, review.id, ReportVersion::Today, signed.page.plan.day);
+            let words =
+                |it: Brief| (it.decision().to_owned(), it.summary, it.page.open, it.page.fixed);
             assert_eq!(words(then), words(signed.page.clone()), "law 15: Share hides a change");
             return;
         }

@@ -46,7 +46,7 @@ impl Series {
         let corrected = Round::new(
             review,
             ledger,
-            Brief::new(&workspace, &workspace.reviews[&review]).unwrap(),
+            Brief::new(&workspace, &workspace.reviews[&review], self.now.date()).unwrap(),
         );
         laws::ratings_are_those_of_the_ledger(&workspace, &corrected, "law 7: the correction");
         corrected

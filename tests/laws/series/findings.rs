@@ -56,6 +56,21 @@ impl Series {
         list::no_finding_changes_without_a_click(&list, &self.ledger);
     }
 
+    /// Notes the numbers that finishing `review` has given. All others must stay.
+    pub(super) fn read_numbers(&mut self, review: ReviewId) {
+        let workspace = self.snapshot();
+        let mut new = workspace.findings(&workspace.reviews[&review]).findings;
+        new.retain(|it| it.opened.review == review && !it.opened.is_after_review);
+        new.sort_by_key(|it| it.number);
+        let weights = new.iter().map(|it| (it.state() != FindingState::Fixed, it.severity));
+        assert!(weights.rev().is_sorted(), "the worst new finding has the lowest number: {new:?}");
+        for finding in new {
+            let noted = self.ledger.findings.get_mut(&finding.id).unwrap();
+            assert_eq!(noted.opened_after + 1, self.ledger.finished, "law 15: it was signed before");
+            noted.number = finding.number;
+        }
+    }
+
     fn new_finding(&self, listed: &ListedFinding) -> Finding {
         // It is known if the proposal is to reopen it.
         let known = self.ledger.findings.get(&listed.id);

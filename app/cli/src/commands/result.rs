@@ -9,7 +9,6 @@ use muster_base::{
 use muster_core::{
     brief::{Brief, BriefFinding, Calculation, QuestionRating},
     result::{
-        page::BoardSummary,
         seal::{self, SealNotice},
         version,
     },
@@ -45,11 +44,11 @@ pub(crate) struct Args {
     early: bool,
 }
 
-/// The brief and its first page, with all that identifies the review.
+/// The brief, with all that identifies the review.
 #[derive(Serialize)]
 struct Output<'a> {
-    page: BoardSummary,
-    brief: &'a Brief,
+    #[serde(flatten)]
+    sentences: serde_json::Value,
     #[serde(flatten)]
     calculation: &'a Calculation,
     framework: FrameworkName<'a>,
@@ -92,7 +91,7 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
     let review = &context.review;
     let (workspace, day) = version::result_source(context.workspace(), review, local_time::today());
     let workspace = workspace.as_ref();
-    let brief = Brief::current(workspace, review).ok_or_else(|| {
+    let brief = Brief::current(workspace, review, day).ok_or_else(|| {
         Failure::failed("There is no result yet", "Sync first: part of the review is not here")
     })?;
     let sealed = seal::is_partial(workspace, review);
@@ -107,7 +106,7 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
                 "It isn't part of this review, or it is answered in words",
             )
         })?;
-        let findings = brief.findings.iter().filter(|it| it.questions.contains(&question.id));
+        let findings = brief.findings().filter(|it| it.questions.contains(&question.id));
         let output = QuestionOutput { rating, findings: findings.collect() };
         out.line(labels::question_title(&context.framework, question))?;
         text::print_question(&output, out)?;
@@ -115,8 +114,7 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
     }
     let pack = context.framework.pack();
     let output = Output {
-        page: BoardSummary::new(workspace, review, &brief, day),
-        brief: &brief,
+        sentences: brief.to_json(),
         calculation: &brief.calculation,
         framework: FrameworkName {
             id: pack.id.as_str(),
@@ -139,7 +137,7 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
         ]
         .concat(),
     };
-    text::print_screen(&context, &output, out)?;
+    text::print_screen(&context, &brief, &output, out)?;
     // Afterwards, a tick would turn the signed report into an update.
     if workspace.may(Permission::CloseReview(review.id)).is_ok()
         && review.phase() != Phase::Finished

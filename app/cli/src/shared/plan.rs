@@ -3,11 +3,11 @@
 use clap::ValueEnum;
 use muster_base::ids::{ActionId, Name};
 use muster_core::{
+    brief::page::OpenItem,
     plan::{
         PlanAction, PlanFinding, PlanTotal, PlanView,
         owners::{find_owner, list_owners},
     },
-    result::page::OpenItem,
     text::{
         i18n::tr,
         labels::{self, join_filled},

@@ -9,6 +9,7 @@ use muster_base::{
     exact::Exact,
     ids::{LadderId, MeasureId, NodeId, RungId},
 };
+use muster_model::snapshot::{Review, Workspace};
 use muster_scoring::{
     framework::Framework,
     score::{
@@ -18,7 +19,7 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{ScoredReview, format_score};
+use super::{ScoredReview, format_score, with_signed_targets};
 use crate::text::{
     explain,
     i18n::tr,
@@ -104,6 +105,11 @@ pub struct TierCondition {
 }
 
 impl Calculation {
+    /// Returns `None` if `review` has no result on this device.
+    pub fn of_review(workspace: &Workspace, review: &Review) -> Option<Self> {
+        ScoredReview::new(workspace, &with_signed_targets(workspace, review)).map(Self::new)
+    }
+
     pub(super) fn new(now: ScoredReview<'_>) -> Self {
         let ScoredReview { framework, outcome, .. } = now;
         let ratings = outcome.questions.iter().map(|(id, it)| (id.clone(), it.value.clone()));

@@ -32,6 +32,7 @@ use crate::{
 /// framework.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct DimensionRatings {
+    pub id: NodeId,
     pub title: String,
     /// The score as the chart has it.
     pub score: String,
@@ -126,6 +127,7 @@ impl DimensionRatings {
             rated.min_by(|(_, one), (_, other)| one.cmp(other)).map(|(position, _)| position);
         let row = brief.scores.rows.iter().find(|it| it.id == *id);
         (!questions.is_empty()).then(|| Self {
+            id: id.clone(),
             title: now.framework.short_title(dimension).to_owned(),
             score: row.map_or_default(super::ScoreRow::label),
             figures: list_figures(now, Some(id)),
@@ -361,7 +363,7 @@ impl Brief {
     /// Returns the state of the finding that deals with `question`. A fixed one counts while the
     /// rating still falls short.
     pub fn finding_state(&self, question: &NodeId) -> Option<FindingState> {
-        let related = self.findings.iter().filter(|it| it.questions.contains(question));
+        let related = self.findings().filter(|it| it.questions.contains(question));
         related
             .filter(|it| it.state != FindingState::Fixed || !it.has_recovered)
             .map(|it| it.state)

@@ -142,7 +142,7 @@ pub(super) fn list_essentials(
 }
 
 /// Returns whether `question` applies as far as anyone has said, and `review` doesn't rate it.
-pub(crate) fn lacks_rating(review: &Review, framework: &Framework, question: &Node) -> bool {
+pub(super) fn lacks_rating(review: &Review, framework: &Framework, question: &Node) -> bool {
     let Some((inputs, outcome)) = review.inputs.as_ref().zip(review.result.as_ref()) else {
         return false;
     };

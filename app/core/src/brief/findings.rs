@@ -26,7 +26,7 @@ use serde::Serialize;
 
 use super::{BriefSource, ScoredReview};
 use crate::{
-    brief::{BriefFinding, source_numbers},
+    brief::source_numbers,
     text::{
         i18n::tr,
         labels::{self, is_short_title},
@@ -202,10 +202,10 @@ pub(super) fn name_level(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> St
 pub(super) fn find_strengths(
     source: &BriefSource<'_>,
     ranked: &[QuestionStanding<'_>],
-    findings: &[BriefFinding],
 ) -> Vec<Strength> {
     let now = source.now;
-    let unresolved = findings.iter().filter(|it| it.state != FindingState::Fixed);
+    let findings = source.plan.findings.iter().map(|it| &it.finding);
+    let unresolved = findings.filter(|it| it.state != FindingState::Fixed);
     let weak = unresolved.clone().filter(|it| !it.has_recovered);
     let subjects = weak.flat_map(|it| &it.questions).filter_map(|it| find_standing(ranked, it));
     let floor = subjects.map(QuestionStanding::height).max().flatten();
@@ -255,7 +255,8 @@ pub(super) fn find_strengths(
 }
 
 fn action_titles(source: &BriefSource<'_>, is_listed: impl Fn(&Action) -> bool) -> Vec<String> {
-    let mut actions = source.plan.actions_as_added();
+    let plan = source.workspace.plans.get(&source.plan.assessment);
+    let mut actions = plan.map_or_default(|it| it.actions_as_added());
     actions.retain(|it| is_listed(it));
     actions.into_iter().map(|it| it.title.clone()).collect()
 }

@@ -4,7 +4,7 @@ use muster_base::exact::Exact;
 use muster_scoring::framework::HeadlineField;
 
 use super::{BriefSource, ScoredReview, headline, ladder};
-use crate::text::labels;
+use crate::text::{i18n::tr, labels};
 
 /// The overall score and the tiers. Fields are empty where the headline states no result, or the
 /// framework has none such.
@@ -49,10 +49,17 @@ impl OverallScore {
         overall
     }
 
-    /// Returns the next tier with the score that it needs, if the score is lower.
-    pub fn next_limit(&self) -> Option<(&str, &Exact)> {
-        let (name, limit) = self.tiers.get(self.rank? + 1)?;
-        Some((name, limit.as_ref().filter(|it| Some(*it) > self.value.as_ref())?))
+    /// States the score that the next tier needs, if the headline has a lower one.
+    pub(super) fn describe_next_limit(&self) -> Option<String> {
+        let (tier, limit) = self.tiers.get(self.rank? + 1).filter(|_| self.is_in_headline)?;
+        let limit = limit.as_ref().filter(|it| Some(*it) > self.value.as_ref())?;
+        let (low, high) = self.range.as_ref()?;
+        let [score, low, high] = [limit, low, high].map(labels::format_figure);
+        Some(if self.text.ends_with('%') {
+            tr!("board-percent-needed", tier = tier, score = score)
+        } else {
+            tr!("board-score-needed", tier = tier, score = score, low = low, high = high)
+        })
     }
 
     /// Returns the start and name of each tier, and the position of the score, as shares of the

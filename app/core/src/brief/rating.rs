@@ -3,7 +3,7 @@
 use muster_model::snapshot::{Phase, Review, Workspace};
 use serde::Serialize;
 
-use super::{Brief, ScoredReview, Statement, Trend, headline, recalculation};
+use super::{Brief, ScoredReview, Statement, Topic, Trend, headline, recalculation};
 use crate::text::i18n::tr;
 
 /// A result in a few words. Texts are empty where there is nothing to say.
@@ -50,13 +50,13 @@ impl ShortRating {
         }
         let has_no_direction =
             |it: &Statement| matches!(it, Statement::ScoreChange { trend: Trend::Neutral(_), .. });
-        if !brief.change.iter().any(has_no_direction)
+        if !brief.on(Topic::Change).any(has_no_direction)
             && let (Some(old), Some(new), Some(format)) =
                 (&before.value, &now.value, headline::overall_format(framework, outcome))
         {
             rating.difference = format.change(old, new);
         }
-        for statement in &brief.change {
+        for statement in brief.on(Topic::Change) {
             if let Statement::TierChange { before, trend, .. } = statement {
                 rating.change = match trend {
                     Trend::Risen => tr!("home-tier-up", tier = before),

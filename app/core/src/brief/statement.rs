@@ -164,6 +164,8 @@ pub enum Statement {
         n: usize,
         of: usize,
     },
+    /// A sentence that its [`Topic`](super::Topic) describes.
+    Words(String),
 }
 
 /// Returns each of `items` as text.
@@ -285,12 +287,13 @@ impl fmt::Display for Statement {
                 tr!("brief-firm-carried-changed", n = *n, of = *of, changed = *changed)
             }
             Self::Claims { n, of } => tr!("brief-firm-claims", n = *n, of = *of),
+            Self::Words(text) => text.clone(),
         })
     }
 }
 
 /// Joins the texts whose counts aren't zero.
-pub(crate) fn join_counts<const N: usize>(parts: [(usize, String); N]) -> String {
+pub(super) fn join_counts<const N: usize>(parts: [(usize, String); N]) -> String {
     parts
         .into_iter()
         .filter(|&(count, _)| count > 0)

@@ -1,6 +1,10 @@
 //! Parts of a chart, independent of the output format: [`ChartScene`] with its marks, and helpers
 //! to draw them.
 
+use serde::{Serialize, Serializer};
+
+use serde_json::json;
+
 use crate::{
     charts::colors::{ChartColors, Color},
     text::i18n::tr,
@@ -145,6 +149,14 @@ pub struct ChartScene {
     pub height: f32,
     /// The marks, from back to front.
     pub marks: Vec<ChartMark>,
+}
+
+/// A chart is serialised as a picture with its description.
+impl Serialize for ChartScene {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        json!({ "svg": self.svg(), "alt": self.describe(), "width": self.width })
+            .serialize(serializer)
+    }
 }
 
 impl ChartScene {

@@ -41,7 +41,12 @@ impl WithdrawnFinding {
 impl PlanFinding {
     /// Says what its severity was, if it was lowered since the last signature.
     pub fn describe_lowering(&self) -> Option<String> {
-        Some(tr!("board-was", value = labels::severity(self.signed_severity?).to_lowercase()))
+        let value = labels::severity(self.signed_severity?).to_lowercase();
+        Some(if self.listed.has_own_severity {
+            tr!("board-was", value = value)
+        } else {
+            tr!("board-was-before-retest", value = value)
+        })
     }
 }
 

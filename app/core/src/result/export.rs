@@ -74,19 +74,19 @@ impl ExportSource<'_> {
             ("actions", List(actions.map(|it| self.action(it)).collect())),
         ]);
         if !review.is_partial()
-            && let Some(brief) = Brief::new(workspace, review)
+            && let Some(brief) = Brief::new(workspace, review, review.as_of)
         {
             root.extend(fields([
                 (
                     "result",
                     text(&labels::join_filled(
-                        &[&brief.headline.to_string(), &brief.recalculation],
+                        &[&brief.headline.to_string(), &brief.recalculation()],
                         ". ",
                     )),
                 ),
                 ("fingerprint", text(&review.fingerprint)),
                 ("summary", text(&brief.summary)),
-                ("findings", List(brief.findings.iter().map(finding).collect())),
+                ("findings", List(brief.findings().map(finding).collect())),
             ]));
         }
         root

@@ -24,10 +24,8 @@ pub fn controls(framework: &Framework) -> Vec<&Node> {
 /// Returns the reason for `control`: the one that was typed for it, or else that of its agreement,
 /// of an imported table, or of a lead who excluded it alone. It is empty if there is none.
 pub fn justification(workspace: &Workspace, review: &Review, control: &NodeId) -> String {
-    let typed = review.settings.judged_text(&JudgementKey::Justification(control.clone()));
-    // A typed reason says why the control applies, and outlasts a later exclusion.
+    let typed = review.settings.judged_text(&key_of(review, control.clone()));
     typed
-        .filter(|_| !is_excluded(review, control))
         .map(str::to_owned)
         .or_else(|| agreed_reason(review, control))
         .or_else(|| imported_reason(review, control))
@@ -35,7 +33,7 @@ pub fn justification(workspace: &Workspace, review: &Review, control: &NodeId) -
         .unwrap_or_default()
 }
 
-/// Returns whether `control` doesn't apply. Its reason is then that of the exclusion.
+/// Returns whether `control` doesn't apply.
 pub fn is_excluded(review: &Review, control: &NodeId) -> bool {
     let outcome = review.result.as_ref().and_then(|it| it.questions.get(control));
     outcome.is_some_and(|it| it.value == QuestionValue::NotApplicable)
@@ -46,8 +44,17 @@ pub fn justify(
     review: &Review,
     reasons: impl IntoIterator<Item = (NodeId, String)>,
 ) -> WriteJudgement {
-    let texts = reasons.into_iter().map(|(id, text)| (JudgementKey::Justification(id), text));
+    let texts = reasons.into_iter().map(|(id, text)| (key_of(review, id), text));
     WriteJudgement { review: review.id, texts: texts.collect() }
+}
+
+/// The reason why a control applies must not explain its later exclusion, so each has its own key.
+fn key_of(review: &Review, control: NodeId) -> JudgementKey {
+    if is_excluded(review, &control) {
+        JudgementKey::Exclusion(control)
+    } else {
+        JudgementKey::Justification(control)
+    }
 }
 
 /// Returns the reason that a facilitator wrote for the agreed answer to `question`.

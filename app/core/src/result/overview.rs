@@ -86,17 +86,21 @@ impl SiteSummary {
                 it.localized(&it.pack().title).clone_into(&mut row.framework);
             }
             if let Some(review) = rated {
-                row.add_rating(workspace, review);
-                row.add_findings(&PlanView::new(workspace, review, today));
+                match Brief::new(workspace, review, today) {
+                    Some(brief) => {
+                        row.add_rating(workspace, review, &brief);
+                        row.add_findings(&brief.plan);
+                    }
+                    None => row.add_findings(&PlanView::new(workspace, review, today)),
+                }
             }
             rows.push(row);
         }
         if rows.is_empty() { vec![empty] } else { rows }
     }
 
-    fn add_rating(&mut self, workspace: &Workspace, review: &Review) {
-        self.rating =
-            Brief::new(workspace, review).and_then(|it| ShortRating::new(workspace, review, &it));
+    fn add_rating(&mut self, workspace: &Workspace, review: &Review, brief: &Brief) {
+        self.rating = ShortRating::new(workspace, review, brief);
         let Some(rating) = &self.rating else { return };
         let (year, month, _) = local_time::judged_on(review).parts();
         let name = tr!("labels-months").split(' ').nth(usize::from(month).saturating_sub(1));

@@ -119,7 +119,7 @@ impl SiteComparison {
 
 impl ComparedSite {
     fn new(workspace: &Workspace, review: &Review, name: &str) -> Option<Self> {
-        let brief = Brief::new(workspace, review)?;
+        let brief = Brief::new(workspace, review, review.as_of)?;
         let coverage = review.result.as_ref()?.coverage;
         let rating = ShortRating::new(workspace, review, &brief)?;
         let is_signed = workspace

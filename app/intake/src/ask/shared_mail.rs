@@ -4,16 +4,15 @@
 use std::collections::BTreeMap;
 
 use muster_base::time::Date;
-use muster_core::text::versions::with_download_address;
 use muster_core::{
-    brief::Brief,
+    brief::{Brief, page::BoardSummary},
     collect::asked::find_section,
-    plan::{PlanView, telling::open_work},
-    result::page::BoardSummary,
+    plan::telling::open_work,
     text::{
         duration,
         i18n::{self, tr},
         labels,
+        versions::with_download_address,
         workspace_language::translate_workspace,
     },
 };
@@ -110,14 +109,12 @@ impl RequestContext<'_> {
             None,
         ));
         let review = workspace.reviews.get(&self.review.id)?;
-        let brief = Brief::new(&workspace, review)?;
-        let page = BoardSummary::new(&workspace, review, &brief, self.today);
-        let view = PlanView::new(&workspace, review, self.today);
-        let work = open_work(&workspace, &view);
+        let brief = Brief::new(&workspace, review, self.today)?;
+        let work = open_work(&workspace, &brief.plan);
         let paragraphs = [
             tr!("ask-hello-all").to_owned(),
             tr!("ask-result-intro", title = self.title(), review = &review.title),
-            describe_result(&page),
+            describe_result(&brief.page),
             describe_work(&workspace, &work, self.today),
             format!("{}\n{}\n", tr!("ask-result-closing"), self.sender()),
         ];

@@ -2,7 +2,7 @@
 //! and the signatures.
 
 use muster_core::{
-    brief::{Brief, BriefCheck, Statement, method_label, to_lines},
+    brief::{Brief, BriefCheck, Statement, Topic, method_label, to_lines},
     text::{
         i18n::tr,
         labels::{self, join_filled},
@@ -64,15 +64,16 @@ fn describe_grounds(facts: &ReportFacts, brief: &Brief) -> [(String, String); 5]
     let judged: Vec<&str> = judged.map(|it| it.subject.as_str()).collect();
     // Other rows have the counts and the judgements.
     let coverage = brief
-        .coverage
-        .iter()
+        .on(Topic::Coverage)
         .filter(|it| !matches!(it, Statement::Coverage(_) | Statement::Judgements(_)));
-    let changes = brief.change.iter().chain(&brief.since).filter(|_| brief.trend.len() > 1);
+    let is_slight = brief.moved.iter().any(|it| !it.is_better && !it.is_worse);
+    let named = if is_slight { tr!("reports-named-changes") } else { "" };
+    let since = join_filled(&[&brief.say(&[Topic::Change, Topic::Cause]), named], " ");
     [
         pair(tr!("reports-examined"), &examined),
         pair(tr!("reports-rating-judged"), &judged.join("; ")),
         pair(tr!("reports-limits"), &to_lines(coverage).join(" ")),
-        pair(tr!("brief-firmness"), &to_lines(&brief.firmness).join(" ")),
-        pair(tr!("brief-since"), &to_lines(changes).join(" ")),
+        pair(tr!("brief-firmness"), &brief.say(&[Topic::Doubt])),
+        pair(tr!("brief-since"), &since),
     ]
 }

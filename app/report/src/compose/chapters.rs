@@ -5,7 +5,7 @@ mod subjects;
 
 use muster_base::ids::NodeId;
 use muster_core::{
-    brief::{Brief, PublishedFigures, ScoreRow, ScoreTable},
+    brief::{Brief, DimensionRatings, PublishedFigures, ScoreRow, ScoreTable},
     charts::{
         ChartScene,
         scores::{draw_rows, draw_scores},
@@ -20,7 +20,7 @@ use muster_scoring::framework::Node;
 use super::{CHART_WIDTH, ReportFacts, columns, compact_table};
 use crate::{
     document::{Block, CellAlign, DocumentCell, DocumentSection, LineStyle},
-    facts::{CountedValue, DimensionFacts, ValueState},
+    facts::{CountedValue, ValueState},
 };
 
 /// Width of the chart beside a heading, in pixels.
@@ -31,7 +31,7 @@ const MAX_FIGURES: usize = 6;
 pub(super) fn compose_chapters(facts: &ReportFacts) -> Vec<DocumentSection> {
     let Some(brief) = &facts.brief else { return Vec::new() };
     let is_question =
-        |it: &&DimensionFacts| facts.full_framework.node(&it.id).is_some_and(Node::is_question);
+        |it: &&DimensionRatings| facts.full_framework.node(&it.id).is_some_and(Node::is_question);
     let (single, dimensions): (Vec<_>, Vec<_>) = facts.dimensions.iter().partition(is_question);
     let mut chapters: Vec<_> =
         dimensions.into_iter().map(|it| compose_chapter(facts, brief, it)).collect();
@@ -47,7 +47,7 @@ pub(super) fn compose_chapters(facts: &ReportFacts) -> Vec<DocumentSection> {
 fn compose_chapter(
     facts: &ReportFacts,
     brief: &Brief,
-    dimension: &DimensionFacts,
+    dimension: &DimensionRatings,
 ) -> DocumentSection {
     let row = brief.scores.rows.iter().find(|it| it.id == dimension.id);
     let score = row.map_or_default(|it| describe_score(facts, brief, it));
@@ -71,7 +71,10 @@ fn compose_chapter(
         let lead = tr!("reports-barrier", title = &barrier.title);
         blocks.push(Block::Callout([lead, barrier.remedy.clone()]));
     }
-    let groups = brief.details.iter().find(|it| it.rows.iter().any(|row| contains(&row.id)));
+    let groups = brief
+        .details
+        .iter()
+        .find(|it| it.rows.iter().any(|row| contains(&row.id) && !row.texts[0].is_empty()));
     blocks.extend(groups.map(|it| Block::Chart(draw_scores(&it.chart(), CHART_WIDTH))));
     blocks.extend(subjects::compose_subjects(facts, brief, &[dimension]));
     let gauge = row.and_then(|it| draw_gauge(&brief.scores, it));
@@ -101,7 +104,9 @@ fn describe_score(facts: &ReportFacts, brief: &Brief, row: &ScoreRow) -> String 
     }
     let outcome = brief.calculation.dimensions.iter().find(|it| it.id == row.id);
     let tier = outcome.and_then(|it| it.tier.as_ref());
-    let tier = tier.filter(|_| facts.full_framework.has_tier_headline());
+    // Beside a headline that states the score, a tier is only a status of the assessment.
+    let tier =
+        tier.filter(|_| facts.full_framework.has_tier_headline() && !brief.overall.is_in_headline);
     let score = match tier.map_or(&row.tier, |it| &it.name).as_str() {
         "" => now.clone(),
         tier => format!("{now} ({tier})"),
@@ -137,7 +142,7 @@ pub(super) fn compose_figures(facts: &ReportFacts) -> Vec<Block> {
     };
     let featured = brief.featured.iter().filter(|it| !it.figure.is_empty()).map(|it| &it.question);
     let of_question = |id: &NodeId| {
-        let mut subjects = facts.dimensions.iter().flat_map(|it| &it.subjects);
+        let mut subjects = facts.dimensions.iter().flat_map(|it| &it.questions);
         let title = facts.full_framework.short_title(facts.full_framework.node(id)?);
         row(title, &subjects.find(|it| it.question == *id)?.figures)
     };

@@ -1,6 +1,7 @@
 //! The cover of the report.
 
 use muster_core::{
+    brief::Topic,
     result::{sign_off::SignOffRowState, version::ReportStanding},
     text::{
         i18n::tr,
@@ -52,14 +53,14 @@ pub(super) fn compose_cover(facts: &ReportFacts) -> Cover {
     }
 }
 
-/// Returns the tier and the line below it. A result without a tier needs the summary's words to be
-/// understood.
+/// Returns the tier and the line below it. Any other result needs its sentence to be understood.
 fn describe_result(facts: &ReportFacts) -> Option<[String; 2]> {
-    let page = facts.page.as_ref()?;
-    let standing = &page.standing;
-    Some(if standing.tier.is_empty() {
-        [page.headline.clone(), page.reliance.clone()]
+    let brief = facts.brief.as_ref()?;
+    let (standing, remark) =
+        (&brief.page.standing, brief.say(&[Topic::Reliance, Topic::Clauses, Topic::Reservation]));
+    Some(if standing.tier.is_empty() || brief.overall.is_in_headline {
+        [brief.page.headline.clone(), remark]
     } else {
-        [standing.tier.clone(), join_filled(&[&standing.score, &page.reliance], "\n")]
+        [standing.tier.clone(), join_filled(&[&standing.score, &remark], "\n")]
     })
 }

@@ -1,12 +1,9 @@
 //! The findings in full, the worst first and the fixed ones last, and then how the score has moved.
 
-use std::cmp::Reverse;
-
 use muster_core::{
-    brief::{BriefCheck, BriefFinding, TrendPoint},
+    brief::{BriefCheck, TrendPoint, method_label},
     charts::trend::{TrendReview, draw_trend},
     plan::{PlanAction, PlanFinding, PlanView},
-    result::page::BoardSummary,
     text::{
         i18n::tr,
         labels::{self, join_filled},
@@ -17,12 +14,12 @@ use muster_model::content::finding::FindingState;
 use muster_scoring::answer::evidence::Evidence;
 
 use super::{
-    CHART_WIDTH, ReportFacts, pair,
+    CHART_WIDTH, ReportFacts,
     work::{WorkRow, name_finding, work_table},
 };
 use crate::{
     ReportOptions,
-    document::{Block, FindingSheet},
+    document::{Block, FindingSheet, SheetField},
     photos::Photos,
 };
 
@@ -32,13 +29,13 @@ const MIN_TREND: usize = 3;
 pub(super) fn compose_findings(facts: &ReportFacts, options: &ReportOptions) -> Vec<Block> {
     let plan = &facts.plan;
     let mut out = Vec::new();
-    if let Some(page) = &facts.page {
+    if facts.brief.is_some() {
         let mut unfixed: Vec<_> =
             plan.findings.iter().filter(|it| it.finding.state != FindingState::Fixed).collect();
-        unfixed.sort_by_key(|it| Reverse(it.finding.severity));
+        unfixed.sort_by_key(|it| it.listed.weight());
         let all = unfixed.into_iter().chain(plan.findings_in(FindingState::Fixed));
         out.extend(all.map(|it| Block::Finding(finding_sheet(it, facts, &options.photos))));
-        out.extend(list_withdrawn(plan, page));
+        out.extend(list_withdrawn(plan));
     }
     if let Some(table) = work_table(plan, closed_work(plan)) {
         out.extend([Block::Heading(tr!("reports-closed-actions").to_owned()), table]);
@@ -51,7 +48,7 @@ pub(super) fn compose_findings(facts: &ReportFacts, options: &ReportOptions) -> 
     out
 }
 
-fn list_withdrawn(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
+fn list_withdrawn(plan: &PlanView) -> Vec<Block> {
     if plan.withdrawn.is_empty() {
         return Vec::new();
     }
@@ -59,7 +56,7 @@ fn list_withdrawn(plan: &PlanView, page: &BoardSummary) -> Vec<Block> {
         .withdrawn
         .iter()
         .map(|it| tr!("board-finding-titled", n = it.number, title = it.describe()));
-    vec![Block::Heading(page.withdrawn.heading.clone()), Block::List(lines.collect())]
+    vec![Block::Heading(tr!("board-withdrawn").to_owned()), Block::List(lines.collect())]
 }
 
 /// Returns the actions that were done or dropped. With those of the roadmap, they add up to the
@@ -84,43 +81,50 @@ fn finding_sheet(row: &PlanFinding, facts: &ReportFacts, photos: &Photos) -> Fin
     let work = row.work().filter(|it| row.suggestion.as_ref() != Some(it));
     let work: Vec<String> = work.map(describe_action).collect();
     let acceptance = finding.describe_acceptance(facts.plan.day);
+    let field = |label: &str, text: &str| SheetField {
+        label: label.to_owned(),
+        text: text.to_owned(),
+        photos: Vec::new(),
+    };
+    // A check has its own field, with its day.
+    let is_quoted = finding.checks.iter().any(|it| it.seen == finding.observation);
+    let [observation, remark] = match finding.statement().strip_prefix(&finding.sentence) {
+        Some(rest) if is_quoted => [String::new(), rest.trim().to_owned()],
+        Some(_) | None => [finding.statement(), String::new()],
+    };
+    let lowering = row.describe_lowering();
+    let (retests, checks): (Vec<_>, Vec<_>) = finding
+        .checks
+        .iter()
+        .partition(|check| finding.checks.iter().any(|it| check.retests.contains(&it.id)));
     let mut fields = vec![
-        pair(
+        field(
             tr!("brief-severity"),
-            &row.describe_lowering()
-                .map_or_default(|it| format!("{}, {it}", labels::severity(finding.severity))),
+            &lowering.map_or_default(|it| format!("{}, {it}", labels::severity(finding.severity))),
         ),
-        pair(tr!("reports-question"), explaining_question(row, facts)),
-        pair(tr!("brief-observation"), &finding.statement()),
-        pair(tr!("reports-note"), value.filter(|_| !is_fixed).map_or("", |it| it.remark)),
-        pair(tr!("brief-seen"), &describe_checks(finding)),
+        field(tr!("reports-question"), explaining_question(row, facts)),
+        field(tr!("brief-observation"), &observation),
     ];
-    fields.retain(|(_, text)| !text.is_empty());
-    let photos_after = fields.len();
+    fields.extend(checks.into_iter().map(|it| check_field(it, method_label(it.method), photos)));
+    let of_rating = value.filter(|_| !is_fixed).map_or("", |it| it.remark);
     fields.extend([
-        pair(tr!("brief-consequence"), &finding.consequence),
-        pair(tr!("plan-advice"), if needs_advice { &finding.next_step } else { "" }),
-        pair(tr!("reports-action"), &work.join("\n")),
-        pair(tr!("brief-response"), &join_filled(&[&acceptance, &finding.response], "\n")),
+        field(tr!("reports-note"), &join_filled(&[&remark, of_rating], " ")),
+        field(tr!("brief-consequence"), &finding.consequence),
+        field(tr!("plan-advice"), if needs_advice { &finding.next_step } else { "" }),
+        field(tr!("reports-action"), &work.join("\n")),
+        field(tr!("brief-response"), &join_filled(&[&acceptance, &finding.response], "\n")),
     ]);
-    fields.retain(|(_, text)| !text.is_empty());
+    fields
+        .extend(retests.into_iter().map(|it| check_field(it, tr!("brief-check-retested"), photos)));
+    fields.retain(|it| !it.text.is_empty());
     let title = if finding.state == FindingState::Accepted {
         format!("{} ({})", finding.title, tr!("brief-state-accepted"))
     } else {
         finding.title.clone()
     };
-    let severity = labels::severity(finding.severity).to_lowercase();
-    let was = if is_fixed { tr!("board-was", value = severity) } else { String::new() };
-    let reference = join_filled(&[&name_finding(row), &was, &finding.subjects.join("; ")], " · ");
-    let mut shown = Vec::new();
-    for check in &finding.checks {
-        for file in check.stored.evidence.iter().filter_map(Evidence::file_ref) {
-            let caption = format!("{} · {}", check.byline(), file.name);
-            shown.extend(photos.get(&file.id).cloned().flatten().map(|it| (caption, it)));
-        }
-    }
+    let reference = join_filled(&[&name_finding(row), &finding.subjects.join("; ")], " · ");
     let severity = (!is_fixed).then_some(finding.severity);
-    FindingSheet { severity, title, reference, fields, photos: shown, photos_after }
+    FindingSheet { severity, title, reference, fields }
 }
 
 /// Returns the question of a finding that has no observation, because a bare rating doesn't say
@@ -139,23 +143,19 @@ fn explaining_question<'a>(row: &PlanFinding, facts: &'a ReportFacts) -> &'a str
     }
 }
 
-/// Describes the finding's own checks, the earliest first.
-fn describe_checks(finding: &BriefFinding) -> String {
-    let describe = |check: &BriefCheck| {
-        // The observation may have its words already.
-        let is_quoted = finding.observation.contains(&check.seen);
-        let seen = if is_quoted { check.byline() } else { check.describe() };
-        let seen = match finding.checks.len() {
-            1 => seen,
-            _ => tr!(
-                "reports-check-with-level",
-                check = labels::with_full_stop(&seen),
-                level = &check.level
-            ),
-        };
-        [&[seen], check.evidence.as_slice()].concat()
+/// Describes a check under `label` and its day: its words, and then its author, level and files.
+fn check_field(check: &BriefCheck, label: &str, photos: &Photos) -> SheetField {
+    let by = match &check.corrected_by {
+        Some(name) => tr!("brief-check-corrected", byline = &check.by, name = name),
+        None => check.by.clone(),
     };
-    finding.checks.iter().flat_map(describe).collect::<Vec<_>>().join("\n")
+    let details = [&[by, labels::capitalize(&check.level)], check.evidence.as_slice()].concat();
+    let files = check.stored.evidence.iter().filter_map(Evidence::file_ref);
+    SheetField {
+        label: format!("{label}\n{}", labels::format_day(check.date)),
+        text: join_filled(&[&labels::with_full_stop(&check.seen), &details.join(" · ")], "\n"),
+        photos: files.filter_map(|it| photos.get(&it.id).cloned()).collect(),
+    }
 }
 
 fn describe_action(action: &PlanAction) -> String {

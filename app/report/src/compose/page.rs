@@ -1,6 +1,7 @@
 //! The board summary, which is also the report's summary.
 
 use muster_core::{
+    brief::Brief,
     result::{sign_off::SignOffRowState, version::ReportStanding},
     text::{day::format_near_day, i18n::tr, labels},
 };
@@ -13,7 +14,7 @@ pub(super) const MAX_SIGNERS: usize = 3;
 
 pub(super) fn compose_page(facts: &ReportFacts) -> PrintedPage {
     let sealed = facts.seal_notice.as_ref().map_or("", |it| &it.headline);
-    let recalculation = facts.brief.as_ref().map_or("", |it| &it.recalculation);
+    let recalculation = facts.brief.as_ref().map_or_default(Brief::recalculation);
     let subject = if facts.assessment.scope.is_empty() {
         &facts.assessment.title
     } else {
@@ -31,7 +32,7 @@ pub(super) fn compose_page(facts: &ReportFacts) -> PrintedPage {
             ),
         ],
         notice: join_filled(
-            &[&status_notice(facts).unwrap_or_default(), sealed, recalculation],
+            &[&status_notice(facts).unwrap_or_default(), sealed, &recalculation],
             " · ",
         ),
         signature: join_filled(
@@ -39,8 +40,8 @@ pub(super) fn compose_page(facts: &ReportFacts) -> PrintedPage {
             " · ",
         ),
     };
-    match &facts.page {
-        Some(page) => PrintedPage::new(page, frame),
+    match &facts.brief {
+        Some(brief) => PrintedPage::new(brief, frame),
         None => PrintedPage {
             frame,
             title: tr!("board-no-result").to_owned(),

@@ -10,14 +10,13 @@ use muster_base::ids::NodeId;
 use muster_core::{
     brief::{Brief, Step, suggest_fix},
     plan::{PlanAction, PlanFinding, PlanRoutine, PlanView, RoutineRun},
-    result::page::BoardSummary,
     text::{
         i18n::tr,
         labels::{self, join_filled},
     },
 };
 use muster_model::{content::finding::FindingState, snapshot::findings::Shortfall};
-use muster_scoring::answer::judgement::Severity;
+use muster_scoring::{answer::judgement::Severity, framework::Node};
 
 use super::{
     ReportFacts, columns, compact_table,
@@ -71,12 +70,8 @@ pub(super) fn compose_roadmap(facts: &ReportFacts) -> Vec<Block> {
 
 fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 3] {
     let [mut urgent, mut for_tier, mut later] = <[Phase<'_>; 3]>::default();
-    let gaps = facts.page.as_ref().map_or(&[][..], |it| &it.gaps.all);
-    let steps = facts
-        .brief
-        .as_ref()
-        .zip(facts.page.as_ref())
-        .map_or_default(|(brief, page)| steps_to_tier(brief, page));
+    let gaps = facts.brief.as_ref().map_or(&[][..], |it| &it.page.gaps.all);
+    let steps = facts.brief.as_ref().map_or_default(steps_to_tier);
     let is_step = |question: &NodeId| steps.iter().any(|it| it.question == *question);
     let mut listed = BTreeSet::new();
     for row in &facts.plan.findings {
@@ -105,7 +100,9 @@ fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 3] {
         phase.planned.push(WorkRow { severity, ..WorkRow::of_action(action) });
         listed.extend(&action.node);
     }
-    for gap in gaps.iter().filter(|it| it.severity >= Severity::High) {
+    // No certificate is issued while a clause is open.
+    let is_clause = |id| facts.full_framework.node(id).is_some_and(Node::is_clause);
+    for gap in gaps.iter().filter(|it| it.severity >= Severity::High || is_clause(&it.question)) {
         if listed.insert(&gap.question) {
             urgent.suggested.extend(gap_row(facts, gap));
         }
@@ -122,13 +119,13 @@ fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 3] {
 }
 
 /// Returns the steps to the next tier, except those that were taken since the rating.
-fn steps_to_tier<'a>(brief: &'a Brief, page: &BoardSummary) -> Vec<&'a Step> {
+fn steps_to_tier(brief: &Brief) -> Vec<&Step> {
+    let Brief { page, explanation, .. } = brief;
     let is_current = |step: &&Step| {
         !page.recovered.contains(&step.question)
             && (brief.finding_state(&step.question) != Some(FindingState::Fixed)
                 || page.gaps.all.iter().any(|it| it.question == step.question))
     };
-    let explanation = &brief.explanation;
     explanation
         .steps
         .iter()
@@ -206,7 +203,7 @@ fn sum_up(plan: &PlanView) -> String {
         let day = labels::format_day(plan.day);
         sentences.push(tr!("reports-actions-late", n = counts.overdue, day = day));
     }
-    let total = plan.total().describe();
+    let total = plan.total().describe_now();
     if !total.is_empty() {
         sentences.push(format!("{}.", tr!("plan-total", sum = total)));
     }

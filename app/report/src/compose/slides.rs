@@ -4,8 +4,7 @@
 mod plan;
 
 use muster_core::{
-    brief::{Brief, to_lines},
-    result::page::{BoardSummary, PageParagraph},
+    brief::{Brief, Topic, page::PageParagraph, to_lines},
     text::{
         i18n::{self, tr},
         labels,
@@ -18,15 +17,7 @@ use super::{
     page::{describe_signatures, explain_missing_result},
     review_facts, status_notice, subtitle, title,
 };
-use crate::{
-    options::ReportOptions,
-    page::{PrintedRow, print_essentials},
-    slides::{
-        charts::holds_summary,
-        deck::{DecisionSlide, ScoreSlide, Slide, SlideContent, SlideDeck},
-        rows::split_rows,
-    },
-};
+use crate::{options::ReportOptions, page::{PrintedRow, print_essentials, print_total}, slides::{charts::holds_summary, deck::{DecisionSlide, ScoreSlide, Slide, SlideContent, SlideDeck}, rows::split_rows}};
 
 /// Maximum number of dimensions in the chart.
 const MAX_DIMENSIONS: usize = 20;
@@ -46,17 +37,17 @@ pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> Sl
             ],
             " · ",
         ),
-        join_filled(&[&notice, facts.brief.as_ref().map_or("", |it| &it.recalculation)], " · "),
+        join_filled(&[&notice, &facts.brief.as_ref().map_or_default(Brief::recalculation)], " · "),
     ];
     let code = (!review.fingerprint.is_empty())
         .then(|| tr!("brief-fingerprint", code = &review.fingerprint));
     let mut slides = Vec::new();
-    if let Some((brief, page)) = facts.brief.as_ref().zip(facts.page.as_ref()) {
-        slides.extend(score_slides(facts, brief, page));
-        slides.extend(change_slides(brief, page));
-        slides.extend(finding_slides(brief, page));
+    if let Some(brief) = &facts.brief {
+        slides.extend(score_slides(facts, brief));
+        slides.extend(change_slides(brief));
+        slides.extend(finding_slides(brief));
         slides.extend(plan::plan_slides(&facts.plan));
-        slides.extend(decision_slide(facts, brief, page));
+        slides.extend(decision_slide(facts, brief));
     } else {
         slides.push(slide_without_result(facts));
     }
@@ -116,13 +107,14 @@ fn slide_without_result(facts: &ReportFacts) -> Slide {
 
 /// States the result. A long summary follows on its own slide, and the notes have the reasons for
 /// the tier.
-fn score_slides(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
+fn score_slides(facts: &ReportFacts, brief: &Brief) -> Vec<Slide> {
+    let page = &brief.page;
     let sealed = facts.seal_notice.as_ref().map(|it| format!("{}.", it.headline));
-    let mut chart = page.chart();
+    let mut chart = brief.chart();
     let mut notes = [
-        vec![brief.lead(), page.footnote.clone()],
+        vec![brief.lead(), brief.say(&Topic::FOOTNOTE)],
         to_lines(&brief.strengths),
-        to_lines(&brief.firmness),
+        brief.lines(&[Topic::Doubt]),
     ]
     .concat();
     notes.push(brief.explanation.checklist_heading.clone());
@@ -134,12 +126,12 @@ fn score_slides(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Vec<
     let cut =
         (of > MAX_DIMENSIONS).then(|| tr!("slides-some-dimensions", n = MAX_DIMENSIONS, of = of));
     chart.rows.drain(..of.saturating_sub(MAX_DIMENSIONS));
-    let mut summary = join_filled(&[&page.dated_summary(), &page.explain_tier()], " ");
+    let mut summary = join_filled(&[&brief.dated_summary(), &brief.explain_tier()], " ");
     let mut rows = Vec::new();
     if !holds_summary(&summary) {
-        summary = page.explain_tier();
+        summary = brief.explain_tier();
         let to_row = |it: &str| PrintedRow { text: it.to_owned(), ..PrintedRow::default() };
-        rows.extend(page.dated_summary().lines().filter(|it| !it.trim().is_empty()).map(to_row));
+        rows.extend(brief.dated_summary().lines().filter(|it| !it.trim().is_empty()).map(to_row));
     }
     let scores = Slide {
         topic: tr!("slides-scores"),
@@ -154,8 +146,7 @@ fn score_slides(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Vec<
         footnote: join_filled(
             &[
                 &sealed.unwrap_or_default(),
-                &page.grounds,
-                &page.uncompared,
+                &brief.say(&[Topic::Silence, Topic::Judgements, Topic::Uncompared, Topic::Reservation]),
                 &cut.unwrap_or_default(),
             ],
             " ",
@@ -169,22 +160,24 @@ fn score_slides(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Vec<
 
 /// Shows what is rated lower or better, and what was fixed, done or measured. The notes have the
 /// causes of the change.
-fn change_slides(brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
-    let lists = [&page.worse, &page.better, &page.fixed, &page.measured];
+fn change_slides(brief: &Brief) -> Vec<Slide> {
+    let page = &brief.page;
+    let lists = [&page.worse, &page.better, &page.fixed, &brief.measured()];
     if lists.iter().all(|it| it.entries.is_empty()) {
         return Vec::new();
     }
     let rows =
-        [page.changes(), page.achievements()].into_iter().flatten().map(|it| paragraph_row(&it));
-    let notes = to_lines(brief.change.iter().chain(&brief.since));
+        [brief.changes(), brief.achievements()].into_iter().flatten().map(|it| paragraph_row(&it));
+    let notes = brief.lines(&[Topic::Change, Topic::Cause]);
     row_slides(tr!("slides-change"), tr!("brief-since"), &rows.collect::<Vec<_>>(), notes)
 }
 
 /// Shows the rows of the board summary, and the paragraphs below them.
-fn finding_slides(brief: &Brief, page: &BoardSummary) -> Vec<Slide> {
-    let rest = [page.rest(), page.revisions()].into_iter().flatten().map(|it| paragraph_row(&it));
-    let rows: Vec<_> = page.rows().iter().map(PrintedRow::new).chain(rest).collect();
-    let unfixed = brief.findings.iter().filter(|it| it.state != FindingState::Fixed);
+fn finding_slides(brief: &Brief) -> Vec<Slide> {
+    let page = &brief.page;
+    let rest = [brief.rest(), brief.revisions()].into_iter().flatten().map(|it| paragraph_row(&it));
+    let rows: Vec<_> = brief.rows().iter().map(PrintedRow::new).chain(rest).collect();
+    let unfixed = brief.findings().filter(|it| it.state != FindingState::Fixed);
     let notes = unfixed.flat_map(|it| [vec![it.heading(), it.statement()], it.details()].concat());
     let title = if page.status.is_empty() { tr!("brief-field-planned") } else { &page.status };
     let mut slides = row_slides(tr!("brief-findings"), title, &rows, notes.collect());
@@ -220,21 +213,20 @@ fn row_slides(
     split_rows(rows).into_iter().enumerate().map(compose).collect()
 }
 
-fn decision_slide(facts: &ReportFacts, brief: &Brief, page: &BoardSummary) -> Option<Slide> {
-    if page.decision.is_empty() {
+fn decision_slide(facts: &ReportFacts, brief: &Brief) -> Option<Slide> {
+    let page = &brief.page;
+    if brief.decision().is_empty() {
         return None;
     }
-    let total =
-        if page.total.is_empty() { String::new() } else { tr!("plan-total", sum = &page.total) };
     let (bands, share) = brief.overall.scale().unzip();
     Some(Slide {
         topic: tr!("slides-conclusion"),
         title: tr!("brief-request").to_owned(),
         content: SlideContent::Decision(DecisionSlide {
-            request: page.decision.clone(),
+            request: brief.decision().to_owned(),
             bands: bands.unwrap_or_default(),
             score: share.map(|it| (it, page.standing.score.clone())),
-            facts: [&page.headline, &page.status, &total]
+            facts: [&page.headline, &brief.say(&[Topic::Clauses]), &page.status, &print_total(brief)]
                 .into_iter()
                 .filter(|it| !it.is_empty())
                 .cloned()

@@ -22,7 +22,6 @@ pub(super) enum Style {
     Header,
     Footer,
     Aside,
-    Note,
     /// The empty paragraph between a table and its neighbours.
     Gap,
     Cell,

@@ -1,7 +1,7 @@
 //! The board summary in Word. Its styles give lines fixed heights, so that its height hardly
 //! depends on the reader's fonts.
 
-use muster_core::result::page::PageParagraph;
+use muster_core::brief::page::PageParagraph;
 use muster_pdf_call::PdfError;
 
 use super::{

@@ -6,6 +6,7 @@ use muster_base::ids::MemberId;
 use muster_core::{result::remarks, text::i18n::tr};
 use muster_model::{control::AmendmentKind, snapshot::marked_devices::MarkedUseKind};
 use muster_scoring::answer::judgement::JudgementKey;
+use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 
 use crate::ReportSource;
 
@@ -40,20 +41,9 @@ pub(super) fn list_participants(source: ReportSource<'_>) -> Vec<Participant> {
     all
 }
 
-/// Returns `name` in lower case and without the common accents, so that Özlem comes before Paul.
+/// Returns `name` in lower case and without its accents, so that Özlem comes before Paul.
 fn sort_key(name: &str) -> String {
-    let without_accent = |character| match character {
-        'à'..='å' => 'a',
-        'ç' | 'č' => 'c',
-        'è'..='ë' => 'e',
-        'ì'..='ï' => 'i',
-        'ł' => 'l',
-        'ò'..='ö' | 'ø' => 'o',
-        'ş' | 'š' => 's',
-        'ù'..='ü' => 'u',
-        other => other,
-    };
-    name.to_lowercase().chars().map(without_accent).collect()
+    name.to_lowercase().nfd().filter(|it| !is_combining_mark(*it)).collect()
 }
 
 /// Counts the people with late or excluded answers or marked devices, in one sentence for each

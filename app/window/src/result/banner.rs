@@ -6,8 +6,10 @@ use egui::{
     Response, RichText, Role, Stroke, Ui, WidgetInfo, pos2, text::LayoutJob, vec2,
 };
 use muster_core::{
-    brief::Statement,
-    result::page::{BoardSummary, TierStep},
+    brief::{
+        Statement, Topic,
+        page::{BoardSummary, TierStep},
+    },
     text::{i18n::tr, labels},
 };
 use muster_scoring::answer::judgement::Severity;
@@ -41,7 +43,7 @@ pub(super) fn ui(
     let width = ui.available_width();
     let corner = theme::CORNER_CARD;
     let has_steps =
-        width > MIN_STEPS_WIDTH && (2..=MAX_STEPS).contains(&page.view.standing.tiers.len());
+        width > MIN_STEPS_WIDTH && (2..=MAX_STEPS).contains(&page.brief.page.standing.tiers.len());
     let steps = if has_steps { width * STEPS_SHARE } else { 0.0 };
     layout::stack(ui, 0.0, |ui| {
         let top = CornerRadius { nw: corner, ne: corner, ..CornerRadius::ZERO };
@@ -57,7 +59,7 @@ pub(super) fn ui(
         if has_steps {
             let end = banner.response.rect.max - vec2(MARGIN.rightf(), 0.0);
             let area = Rect::from_min_max(end - vec2(steps - theme::L, 108.0), end);
-            draw_steps(ui.painter(), area, &page.view);
+            draw_steps(ui.painter(), area, &page.brief.page);
             // A shortcut for the pointer. The keyboard has the link below.
             if ui.rect_contains_pointer(area) {
                 ui.ctx().set_cursor_icon(CursorIcon::PointingHand);
@@ -95,8 +97,8 @@ fn label(ui: &mut Ui, text: &str, font: FontId, ink: Color32) -> Response {
 
 /// Draws the tier, or else the framework's own headline, with the score below it.
 fn draw_result(ui: &mut Ui, page: &ResultPage) {
-    let view = &page.view;
-    let standing = &page.view.standing;
+    let view = &page.brief.page;
+    let standing = &page.brief.page.standing;
     let result = if standing.tier.is_empty() { &view.headline } else { &standing.tier };
     let size = if result.chars().count() <= 16 { 48.0 } else { 30.0 };
     label(ui, result, theme::strong_font(size), Color32::WHITE)
@@ -123,18 +125,16 @@ fn draw_result(ui: &mut Ui, page: &ResultPage) {
     });
     let brief = &page.brief;
     let held_back = &brief.explanation.held_back;
-    let remark = if held_back.is_empty() { &brief.note } else { held_back };
-    if !remark.is_empty() {
-        label(ui, remark, FontId::proportional(15.5), Color32::WHITE);
+    let remark =
+        if held_back.is_empty() { brief.say(&[Topic::Reservation]) } else { held_back.clone() };
+    for text in [remark, brief.say(&[Topic::Reliance])].iter().filter(|it| !it.is_empty()) {
+        label(ui, text, FontId::proportional(15.5), Color32::WHITE);
     }
-    if !view.reliance.is_empty() {
-        label(ui, &view.reliance, FontId::proportional(15.5), Color32::WHITE);
-    }
+    let mut caveats = brief.lines(&[Topic::Silence, Topic::Judgements, Topic::Missing]);
     // The line below the banner may have it already.
-    let caveat = brief.caveat().filter(|it| !view.outlook.contains(it)).unwrap_or_default();
-    let caveat = labels::join_filled(&[&view.grounds, &caveat], " ");
-    if !caveat.is_empty() {
-        label(ui, &caveat, FontId::proportional(14.0), STEP.ink);
+    caveats.retain(|it| *it != brief.say(&[Topic::RiseInDoubt]));
+    if !caveats.is_empty() {
+        label(ui, &caveats.join(" "), FontId::proportional(14.0), STEP.ink);
     }
 }
 
@@ -166,7 +166,7 @@ fn draw_steps(painter: &Painter, area: Rect, view: &BoardSummary) {
             painter.text(
                 above,
                 Align2::CENTER_BOTTOM,
-                &view.scores.previous_title,
+                &view.previous,
                 FontId::proportional(12.0),
                 STEP.ink,
             );
@@ -195,9 +195,9 @@ fn draw_summary(
     shown: ShownReview<'_>,
     page: &ResultPage,
 ) {
-    let summary = page.view.dated_summary();
+    let summary = page.brief.dated_summary();
     let colors = theme::colors(ui);
-    let why = if page.view.standing.tier.is_empty() {
+    let why = if page.brief.page.standing.tier.is_empty() {
         tr!("results-why")
     } else {
         tr!("results-why-tier")
@@ -205,7 +205,7 @@ fn draw_summary(
     let may_write = editor::may_write(cx, shown);
     let name =
         if summary.is_empty() { tr!("results-write-summary") } else { tr!("results-edit-summary") };
-    let words = labels::join_filled(&[&summary, &page.view.outlook], " ");
+    let words = labels::join_filled(&[&summary, &page.brief.say(&Topic::OUTLOOK)], " ");
     let draw_words = |ui: &mut Ui| {
         ui.horizontal_wrapped(|ui| {
             let font = FontId::proportional(15.5);

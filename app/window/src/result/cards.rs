@@ -3,8 +3,11 @@
 
 use egui::{Frame, Margin, Rect, Stroke, Ui};
 use muster_core::{
+    brief::{
+        Brief, Topic,
+        page::{Mark, PageList},
+    },
     charts::scores,
-    result::page::{BoardSummary, Mark, PageList},
     text::{i18n::tr, labels},
 };
 use muster_scoring::{answer::judgement::Severity, framework::Framework};
@@ -24,14 +27,14 @@ const MAX_MOVED: usize = 6;
 
 /// The content of the cards, and the choice of what is unfolded.
 pub(super) struct Cards<'a> {
-    pub(super) view: &'a BoardSummary,
+    pub(super) brief: &'a Brief,
     pub(super) framework: &'a Framework,
     pub(super) unfolded: &'a mut QuestionsState,
 }
 
 pub(super) fn ui(ui: &mut Ui, cards: &mut Cards<'_>) {
-    let has_chart = !cards.view.scores.rows.is_empty();
-    let has_side = !cards.view.essentials.is_empty();
+    let has_chart = !cards.brief.scores.rows.is_empty();
+    let has_side = !cards.brief.page.essentials.is_empty();
     if has_chart && has_side && ui.available_width() > MIN_TWO_COLUMN_WIDTH {
         ui.add_space(theme::XS);
         return draw_side_by_side(ui, cards);
@@ -85,7 +88,7 @@ fn draw_side_by_side(ui: &mut Ui, cards: &mut Cards<'_>) {
 }
 
 fn draw_chart(ui: &mut Ui, cards: &mut Cards<'_>) {
-    let content = cards.view.chart();
+    let content = cards.brief.chart();
     ui.horizontal(|ui| {
         text::heading(ui, &content.title);
         let legend = scores::draw_legend(&content);
@@ -109,21 +112,21 @@ fn draw_chart(ui: &mut Ui, cards: &mut Cards<'_>) {
         rects.push(Rect::from_x_y_ranges(left..=area.right(), top..=bottom));
         bottom = top;
     }
-    for (row, rect) in cards.view.scores.rows.iter().zip(rects.into_iter().rev()) {
+    for (row, rect) in cards.brief.ranked_scores().rows.iter().zip(rects.into_iter().rev()) {
         let name = tr!("why-show", title = &row.title);
         if chart::fold_button(ui, rect, &name, cards.unfolded.is_unfolded(&row.id).into()).clicked()
         {
             cards.unfolded.toggle(&row.id);
         }
     }
-    text::optional(ui, text::small, &cards.view.uncompared);
+    text::optional(ui, text::small, &cards.brief.say(&[Topic::Uncompared]));
 }
 
 fn draw_essentials(ui: &mut Ui, cards: &mut Cards<'_>) {
     ui.horizontal(|ui| {
         text::heading(ui, tr!("board-essentials"));
         layout::at_right(ui, |ui| {
-            drop(text::small(ui, &cards.view.count_essentials(cards.framework)));
+            drop(text::small(ui, &cards.brief.page.count_essentials(cards.framework)));
         });
     });
     // The ticks line up with the heading, so the buttons around them reach into the card's margin.
@@ -133,7 +136,7 @@ fn draw_essentials(ui: &mut Ui, cards: &mut Cards<'_>) {
 
 fn draw_essential_rows(ui: &mut Ui, cards: &mut Cards<'_>) {
     ui.spacing_mut().item_spacing.y = 0.0;
-    for entry in &cards.view.essentials {
+    for entry in &cards.brief.page.essentials {
         let name = tr!("why-show-essential", title = &entry.text);
         let button = layout::row_button(ui, &name, false, |ui| {
             draw_mark(ui, entry.mark());
@@ -149,13 +152,13 @@ fn draw_essential_rows(ui: &mut Ui, cards: &mut Cards<'_>) {
 
 /// Draws the subjects that are a level lower or higher than last time. A click on one unfolds it.
 pub(super) fn draw_changes(ui: &mut Ui, cards: &mut Cards<'_>) {
-    let view = cards.view;
+    let view = &cards.brief.page;
     if view.worse.entries.is_empty() && view.better.entries.is_empty() {
         return;
     }
     let colors = theme::colors(ui);
     compact_card(ui, |ui| {
-        text::heading(ui, &tr!("board-since", last = &view.scores.previous_title));
+        text::heading(ui, &tr!("board-since", last = &view.previous));
         for (list, pair) in [(&view.worse, colors.bad), (&view.better, colors.good)] {
             if !list.entries.is_empty() {
                 ui.horizontal_wrapped(|ui| {

@@ -182,7 +182,7 @@ fn draw_content(
             if let Some(page) =
                 super::visible_page(cx, shown).as_ref().as_ref().filter(|_| input.is_none())
             {
-                text::heading(ui, &format!("{}.", page.view.headline));
+                text::heading(ui, &format!("{}.", page.brief.page.headline));
             }
             let missing_name = names::draw_fields(ui, cx);
             ui.scope(|ui| draw_author(ui, cx, shown));

@@ -60,11 +60,7 @@ pub(super) fn ui(
                     text::small,
                     if is_excluded { tr!("agree-not-applicable") } else { "" },
                 );
-                if is_excluded {
-                    text::body(right, &stored);
-                } else {
-                    field::bare(right, &subject, "", right.available_width(), &mut reason);
-                }
+                field::bare(right, &subject, "", right.available_width(), &mut reason);
             });
             if reason == stored {
                 typed.remove(&control.id);

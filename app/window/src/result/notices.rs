@@ -2,6 +2,7 @@
 
 use egui::Ui;
 use muster_core::{
+    brief::Topic,
     result::{remarks, sign_off},
     text::{i18n::tr, labels},
 };
@@ -47,10 +48,10 @@ pub(super) fn ui(
     if let Some(origin) = remarks::describe_origin(shown.workspace, shown.review) {
         text::small(ui, &format!("{origin}."));
     }
-    if !page.brief.recalculation.is_empty() {
+    for notice in page.brief.lines(&[Topic::Recalculation]) {
         ui.horizontal_wrapped(|ui| {
             text::icon_in(ui, icon::INFO, 16.0, theme::colors(ui).info.ink);
-            text::strong(ui, &format!("{}.", page.brief.recalculation));
+            text::strong(ui, &notice);
         });
         text::muted(ui, tr!("versions-signed-stands"));
     }

@@ -149,7 +149,7 @@ fn draw_card(
     let mut chosen_row = Rect::NOTHING;
     layout::stack(ui, 2.0, |ui| {
         ui.set_width(list_width);
-        draw_headings(ui, ratings, &columns, &page.view.scores.previous_title);
+        draw_headings(ui, ratings, &columns, &page.brief.page.previous);
         draw_figures(ui, &ratings.figures);
         let mut group = "";
         for (nth, row) in ratings.questions.iter().enumerate() {

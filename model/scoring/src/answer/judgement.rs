@@ -59,8 +59,10 @@ pub enum JudgementKey {
     OutOfScope,
     /// The numbers that findings had in earlier versions of the review.
     FindingNumbers,
-    /// The reason why a control applies or doesn't, as a text.
+    /// The reason why a control applies, as a text.
     Justification(NodeId),
+    /// The reason why a control doesn't apply, as a text.
+    Exclusion(NodeId),
 }
 
 impl JudgementKey {
@@ -82,6 +84,7 @@ impl JudgementKey {
             | Self::JobTitle(_)
             | Self::Strength(_)
             | Self::Justification(_)
+            | Self::Exclusion(_)
             | Self::LeftOut(_) => true,
         }
     }

@@ -42,7 +42,7 @@ impl Intent for WriteJudgement {
         let review = judged_review(context.workspace, self.review)?;
         let mut parts = Vec::new();
         for (key, text) in &self.texts {
-            let line = if let JudgementKey::Justification(_) = key {
+            let line = if let JudgementKey::Justification(_) | JudgementKey::Exclusion(_) = key {
                 LimitedText::Reason.check_length(text, MAX_PARAGRAPH)?;
                 text.trim().to_owned()
             } else {

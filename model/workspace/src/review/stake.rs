@@ -7,7 +7,7 @@
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_scoring::{
     advice::disagreement::Disagreement,
-    answer::AnswerValue,
+    answer::{AnswerValue, judgement::JudgementKey},
     score::{QuestionOutcome, QuestionValue, explanation::ValueSource},
 };
 use serde::Serialize;
@@ -156,7 +156,8 @@ impl Review {
 
     /// Returns the part of the result that depends on the differences in `answers`, if any does.
     pub(super) fn stake_of(&self, answers: &Disagreement) -> Option<Stake> {
-        if answers.is_exclusion && !self.is_imported() {
+        let reason = self.settings.judged_text(&JudgementKey::Exclusion(answers.question.clone()));
+        if answers.is_exclusion && reason.is_none() && !self.is_imported() {
             return Some(Stake::Exclusion);
         }
         if answers.has_consensus() {

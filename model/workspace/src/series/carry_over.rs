@@ -62,15 +62,17 @@ pub fn carry_over(
                 let successor = successors.successor_of_node(node);
                 successor.map(|node| Setting::Target { node, target_level: target_level.clone() })
             }
-            Setting::Judgement { key: JudgementKey::LeftOut(node), value } => {
-                let key = successors.successor_of_node(node).map(JudgementKey::LeftOut);
+            Setting::Judgement { key, value } => {
+                let moved = |node, key: fn(_) -> _| successors.successor_of_node(node).map(key);
+                let key = match key {
+                    JudgementKey::LeftOut(node) => moved(node, JudgementKey::LeftOut),
+                    JudgementKey::Justification(node) => moved(node, JudgementKey::Justification),
+                    JudgementKey::Exclusion(node) => moved(node, JudgementKey::Exclusion),
+                    _ => Some(key.clone()),
+                };
                 key.map(|key| Setting::Judgement { key, value: value.clone() })
             }
-            Setting::Judgement { key: JudgementKey::Justification(node), value } => {
-                let key = successors.successor_of_node(node).map(JudgementKey::Justification);
-                key.map(|key| Setting::Judgement { key, value: value.clone() })
-            }
-            Setting::Baselines(_) | Setting::Judgement { .. } => Some(setting.clone()),
+            Setting::Baselines(_) => Some(setting.clone()),
             Setting::Fact { .. } => continue,
         };
         match updated.filter(|it| after.check_setting(it, None).is_ok()) {

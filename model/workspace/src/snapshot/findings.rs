@@ -97,6 +97,11 @@ impl ListedFinding {
         }
     }
 
+    /// Returns its place in a report: the most severe first, and among equals the failed checks.
+    pub fn weight(&self) -> impl Ord + use<> {
+        (self.state() == FindingState::Fixed, Reverse(self.severity), !self.has_failed_check)
+    }
+
     /// Returns whether `action` belongs to this finding.
     pub fn is_addressed_by(&self, action: &Action) -> bool {
         match &action.finding {
@@ -505,6 +510,23 @@ impl FindingList<'_> {
                 Occasion { review: previous.id, is_after_review: true, ..now }
             }
             Some(_) | None => now,
+        }
+    }
+
+    /// Numbers the findings that were opened in the running `review` as its report lists them.
+    /// Those of earlier reviews and versions are signed, and keep their numbers.
+    pub fn number_new_findings(&mut self, review: &Review) {
+        let is_new =
+            |it: &&mut ListedFinding| it.opened.review == review.id && !it.opened.is_after_review;
+        if review.phase() == Phase::Finished || !review.corrections.is_empty() {
+            return;
+        }
+        let mut new: Vec<_> =
+            self.findings.iter_mut().chain(&mut self.deleted).filter(is_new).collect();
+        let numbers = new.iter().map(|it| it.number).sorted();
+        new.sort_by_key(|it| (it.deleted.is_some(), it.weight()));
+        for (finding, number) in new.into_iter().zip(numbers) {
+            finding.current.number = number;
         }
     }
 

@@ -131,7 +131,8 @@ fn the_reasons_of_the_statement_are_typed_without_agreements_and_last() {
     );
     ana.ok(&["answer", "A.8.13", "--na", "We keep no data."]);
     assert_has(&ana.report(), &["| No | We keep no data. |"]);
-    assert_eq!(justify("A.8.13=Too late."), 2);
+    assert_eq!(justify("A.8.13=The client keeps all data."), 0);
+    assert_has(&ana.report(), &["| No | The client keeps all data. |"]);
     ana.ok(&["review", "finish", "--yes"]);
     ana.ok(&["review", "open", "H2"]);
     answer_all(&ana, "iso-27001-2022", "me", 2);

@@ -365,7 +365,7 @@ fn a_long_step_is_printed_once_and_further_steps_are_few() {
     let (_, body) = report.split_once("## Roadmap").unwrap();
     assert_eq!(body.matches("Set deadlines for all types of system").count(), 1, "{body}");
     let roadmap = sections(&report, &["Roadmap"]);
-    assert_has(&roadmap, &["Finding 3: Security updates", " more steps follow these."]);
+    assert_has(&roadmap, &["Finding 3: Security updates", " more steps are in the chapters."]);
     assert!(roadmap.lines().filter(|it| it.starts_with('|')).count() < 40, "{roadmap}");
 }
 
@@ -565,8 +565,8 @@ fn each_part_of_a_finding_has_its_own_paragraph() {
     assert_has(
         &text,
         &[
-            "**Observation**: Tested: Five people gave five names.",
-            "**What was seen**: Tested by Ana on ",
+            "\n- **Tested ",
+            "**: Five people gave five names. · Ana · Level 1, Ad hoc\n",
             "\n- **Consequence**: Decisions wait.\n- **Advice**: Name one.\n",
             "\n- **Management's response**: Agreed.",
         ],

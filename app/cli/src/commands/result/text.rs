@@ -1,13 +1,13 @@
 //! A result as text: the rows of the board summary, and the explanation behind it.
 
 use muster_core::{
-    brief::{Brief, Figure, Statement, Step, TierRules, holds_label, to_lines},
+    brief::{
+        Brief, Figure, Statement, Step, TierRules, Topic, holds_label, page::PageParagraph,
+        to_lines,
+    },
     charts::scores::ScoreChartRow,
     collect::late,
-    result::{
-        page::{BoardSummary, PageParagraph},
-        remarks, sign_off,
-    },
+    result::{remarks, sign_off},
     text::{
         explain::describe_alarm,
         i18n::tr,
@@ -33,12 +33,13 @@ const MAX_STEPS: usize = 10;
 /// Prints tier, score, dimensions, changes, open findings and fingerprint.
 pub(super) fn print_screen(
     context: &ReviewContext,
+    brief: &Brief,
     view: &Output<'_>,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let workspace = context.workspace();
     let review = &context.review;
-    let page = &view.page;
+    let page = &brief.page;
     let state = match workspace.sign_off(review.id) {
         Some(it) => sign_off::describe_progress(Some(it)),
         None => labels::review_state(review.state).to_owned(),
@@ -48,39 +49,34 @@ pub(super) fn print_screen(
     if !page.standing.score.is_empty() {
         out.line(page.standing.describe_score())?;
     }
-    if !view.brief.recalculation.is_empty() {
-        out.line(wrap(&format!("{}.", view.brief.recalculation)))?;
-    }
-    let brief = view.brief;
-    let reason = match brief.note.as_str() {
-        // The page has its own words on the way to the next tier.
-        _ if brief.missed_tier.is_some() => "",
-        "" if !page.outlook.is_empty() => "",
-        "" => &brief.explanation.held_back,
-        note => note,
+    let outlook = brief.say(&Topic::OUTLOOK);
+    let reason = match brief.say(&[Topic::NotReached, Topic::Reservation]).as_str() {
+        "" if outlook.is_empty() => brief.explanation.held_back.clone(),
+        _ => brief.say(&[Topic::Reservation]),
     };
-    let note = join_filled(&[&wrap(&page.explain_tier()), &wrap(reason)], "\n");
-    out.lines(note.lines())?;
-    let rows: Vec<_> = page.scores.chart().rows.iter().map(dimension_row).collect();
+    for paragraph in [brief.say(&[Topic::Recalculation]), brief.explain_tier(), reason] {
+        out.lines(wrap(&paragraph).lines())?;
+    }
+    let rows: Vec<_> = brief.chart().rows.iter().map(dimension_row).collect();
     out.line("")?;
     print_some(&rows, DIMENSION_LINES, out)?;
     let print = |all: Vec<PageParagraph>, out: &mut CliOutput| {
         all.iter().try_for_each(|it| out.lines(wrap(&it.to_line()).lines()))
     };
-    print(page.changes(), out)?;
-    print_findings(page, out)?;
-    print([page.rest(), page.revisions()].concat(), out)?;
-    if !page.decision.is_empty() {
-        out.lines(wrap(&format!("{}: {}", tr!("brief-request"), page.decision)).lines())?;
+    print(brief.changes(), out)?;
+    print_findings(brief, out)?;
+    print([brief.rest(), brief.revisions()].concat(), out)?;
+    if !brief.decision().is_empty() {
+        out.lines(wrap(&format!("{}: {}", tr!("brief-request"), brief.decision())).lines())?;
     }
     out.line("")?;
     // The grounds count the judgements.
     if let Some(extent) =
-        brief.coverage.first().filter(|it| !matches!(it, Statement::Judgements(_)))
+        brief.on(Topic::Coverage).next().filter(|it| !matches!(it, Statement::Judgements(_)))
     {
         out.line(shorten(&extent.to_string(), COLUMNS))?;
     }
-    out.lines(wrap(&page.grounds).lines())?;
+    out.lines(wrap(&brief.say(&Topic::GROUNDS)).lines())?;
     view.remarks.iter().try_for_each(|it| out.line(it))?;
     if view.sealed { Ok(()) } else { out.line(format!("Fingerprint: {}", view.fingerprint)) }
 }
@@ -107,12 +103,13 @@ fn dimension_row(row: &ScoreChartRow) -> Vec<String> {
     vec![format!("  {}", shorten(&row.title, 36)), bar.collect(), shorten(&row.value_label, 18)]
 }
 
-fn print_findings(page: &BoardSummary, out: &mut CliOutput) -> Result<(), Failure> {
+fn print_findings(brief: &Brief, out: &mut CliOutput) -> Result<(), Failure> {
+    let page = &brief.page;
     if !page.status.is_empty() {
         let status = join_filled(&[&page.status, &page.fixed.heading], " · ");
         out.line(format!("\n{}", wrap(&status)))?;
     }
-    for it in page.rows() {
+    for it in brief.rows() {
         let severity = it.severity.map_or_default(labels::severity);
         let dates = join_filled(&[&it.due, it.warning()], ", ");
         out.line(wrap_after(
@@ -174,7 +171,8 @@ pub(super) fn print_explanation(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let moved = brief.moved.iter().map(|it| format!("{}: {}", it.subject, it.describe_levels()));
-    let doubts = to_lines([&brief.basis].into_iter().chain(&brief.coverage).chain(&brief.firmness));
+    let doubts =
+        [vec![brief.basis.to_string()], brief.lines(&[Topic::Coverage, Topic::Doubt])].concat();
     let later_targets = labels::later_targets(&context.framework, &context.review);
     let explanation = &brief.explanation;
     let mut steps: Vec<_> = explanation
@@ -191,7 +189,7 @@ pub(super) fn print_explanation(
         (explanation.steps_heading.as_str(), steps),
         (
             tr!("brief-since"),
-            [to_lines(brief.change.iter().chain(&brief.since)), moved.collect()].concat(),
+            [brief.lines(&[Topic::Change, Topic::Cause]), moved.collect()].concat(),
         ),
         (tr!("brief-firmness"), doubts),
         (tr!("targets-targets"), later_targets.into_iter().collect()),

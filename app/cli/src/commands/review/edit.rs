@@ -165,10 +165,6 @@ fn parse_justifications(
         }
         for control in controls {
             if node.is_some_and(|it| it.id == control.id) {
-                if justifications::is_excluded(review, &control.id) {
-                    let remedy = "Give the reason for an exclusion with `muster agree`";
-                    return Err(Failure::usage(format!("“{place}” doesn't apply"), remedy));
-                }
                 reasons.insert(control.id.clone(), text.to_owned());
             } else if !justifications::is_excluded(review, &control.id)
                 && justifications::justification(context.workspace(), review, &control.id)

@@ -48,7 +48,7 @@ pub fn judgement_part(key: &JudgementKey) -> &'static str {
         JudgementKey::PreparedBy => tr!("brief-part-author"),
         JudgementKey::Marking => tr!("brief-part-marking"),
         JudgementKey::JobTitle(_) => tr!("brief-part-job-title"),
-        JudgementKey::Justification(_) => tr!("brief-justification"),
+        JudgementKey::Justification(_) | JudgementKey::Exclusion(_) => tr!("brief-justification"),
         JudgementKey::LeftOut(_) => tr!("questions-part-left-out"),
         JudgementKey::Source
         | JudgementKey::Origin

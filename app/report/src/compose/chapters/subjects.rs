@@ -1,10 +1,10 @@
 //! The table of a chapter: each subject with its level, the sentence of that level, its check and
 //! its next step.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, collections::BTreeMap};
 
 use muster_core::{
-    brief::{Brief, BriefCheck, cause_label, suggest_fix},
+    brief::{Brief, BriefCheck, DimensionRatings, QuestionRating, cause_label, suggest_fix},
     plan::PlanFinding,
     text::{
         i18n::tr,
@@ -21,11 +21,10 @@ use super::{describe_level, is_part_of};
 use crate::{
     compose::{columns, compact_table, work::name_finding},
     document::{Block, CellAlign, DocumentCell, LineStyle},
-    facts::{CountedValue, DimensionFacts, ReportFacts, SubjectFacts, ValueState},
+    facts::{CountedValue, ReportFacts, ValueState},
 };
 
-/// Number of subjects above which a report lists only those that need a word, and counts the
-/// others.
+/// Number of subjects above which only those that need a word have a row. The others are named.
 const MAX_LISTED_IN_FULL: usize = 60;
 
 /// All that is known about a subject.
@@ -34,17 +33,18 @@ struct Subject<'a> {
     brief: &'a Brief,
     value: &'a CountedValue,
     /// `None` for a group that an imported file rates, or a question that was left out.
-    rating: Option<&'a SubjectFacts>,
+    rating: Option<&'a QuestionRating>,
 }
 
 /// Says how many subjects of `dimension` fall short, and how many have no rating; empty if only
 /// groups were rated.
-pub(super) fn count_subjects(facts: &ReportFacts, dimension: &DimensionFacts) -> String {
+pub(super) fn count_subjects(facts: &ReportFacts, dimension: &DimensionRatings) -> String {
     if facts.review.rates_groups {
         return String::new();
     }
     let count = |state| values_of(facts, dimension).filter(|it| it.state == state).count();
-    let gaps = dimension.subjects.iter().filter(|it| it.gap.is_some()).count();
+    let gaps =
+        facts.gaps.iter().filter(|it| is_part_of(facts, &it.question, &dimension.id)).count();
     let mut sentences = Vec::new();
     match (count(ValueState::Value), gaps) {
         (0, _) => {}
@@ -59,7 +59,7 @@ pub(super) fn count_subjects(facts: &ReportFacts, dimension: &DimensionFacts) ->
 
 fn values_of<'a>(
     facts: &'a ReportFacts,
-    dimension: &'a DimensionFacts,
+    dimension: &'a DimensionRatings,
 ) -> impl Iterator<Item = &'a CountedValue> {
     facts.values.iter().filter(|it| is_part_of(facts, &it.id, &dimension.id))
 }
@@ -68,17 +68,20 @@ fn values_of<'a>(
 pub(super) fn compose_subjects(
     facts: &ReportFacts,
     brief: &Brief,
-    dimensions: &[&DimensionFacts],
+    dimensions: &[&DimensionRatings],
 ) -> Vec<Block> {
     let mut subjects = Vec::new();
     for dimension in dimensions {
         subjects.extend(values_of(facts, dimension).map(|value| {
-            let rating = dimension.subjects.iter().find(|it| it.question == value.id);
+            let rating = dimension.questions.iter().find(|it| it.question == value.id);
             Subject { facts, brief, value, rating }
         }));
     }
-    if facts.values.len() > MAX_LISTED_IN_FULL {
-        subjects.retain(Subject::needs_row);
+    let is_long = facts.values.len() > MAX_LISTED_IN_FULL;
+    let others = subjects.extract_if(.., |it| is_long && !it.needs_row());
+    let mut named: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    for Subject { value, .. } in others {
+        named.entry((Reverse(value.position), describe_level(value))).or_default().push(&value.subject);
     }
     subjects.sort_by_cached_key(|subject| {
         let place = facts.plan.shortfalls.iter().position(|it| it.question == subject.value.id);
@@ -90,7 +93,9 @@ pub(super) fn compose_subjects(
         (tr!("reports-assessment"), 57, CellAlign::Start),
         (tr!("reports-severity"), 11, CellAlign::End),
     ]);
-    Vec::from_iter(compact_table(header, subjects.iter().map(Subject::cells).collect()))
+    let named = named.iter().map(|((_, level), all)| format!("{level}: {}", all.join("; ")));
+    let table = compact_table(header, subjects.iter().map(Subject::cells).collect());
+    table.into_iter().chain(named.map(Block::Aside)).collect()
 }
 
 impl Subject<'_> {
@@ -114,8 +119,7 @@ impl Subject<'_> {
 
     /// Returns the severity of its finding, which a person may have chosen, or else of its gap.
     fn severity(&self) -> Option<Severity> {
-        let rated = self.rating.and_then(|it| it.gap.as_ref());
-        let gap = if self.has_recovered() { self.remaining_gap() } else { rated };
+        let gap = if self.has_recovered() { self.remaining_gap() } else { self.rated_gap() };
         self.finding().map(|it| it.finding.severity).or(gap.map(|it| it.severity))
     }
 
@@ -125,12 +129,16 @@ impl Subject<'_> {
 
     /// Returns whether it was fixed or passed a check after it was rated.
     fn has_recovered(&self) -> bool {
-        self.facts.page.as_ref().is_some_and(|it| it.recovered.contains(&self.value.id))
+        self.brief.page.recovered.contains(&self.value.id)
+    }
+
+    fn rated_gap(&self) -> Option<&Shortfall> {
+        self.facts.gaps.iter().find(|it| it.question == self.value.id)
     }
 
     /// Returns its gap of today, unless a finding covers that.
     fn remaining_gap(&self) -> Option<&Shortfall> {
-        self.facts.page.as_ref()?.gaps.all.iter().find(|it| it.question == self.value.id)
+        self.brief.page.gaps.all.iter().find(|it| it.question == self.value.id)
     }
 
     fn step_to_tier(&self) -> Option<&str> {
@@ -203,7 +211,7 @@ impl Subject<'_> {
     }
 
     fn describe_next_step(&self) -> Option<String> {
-        let Self { facts, brief, value, rating } = *self;
+        let Self { facts, brief, value, .. } = *self;
         if let Some(row) = self.finding() {
             let state = match row.work().find(|it| it.is_open()) {
                 _ if row.finding.state == FindingState::Accepted => {
@@ -219,7 +227,7 @@ impl Subject<'_> {
             return Some(format!("{state} · {}", name_finding(row)));
         }
         let remaining = self.remaining_gap();
-        let rated = rating.and_then(|it| it.gap.as_ref());
+        let rated = self.rated_gap();
         let is_fixed = self.has_recovered()
             || (rated.is_some() && brief.finding_state(&value.id) == Some(FindingState::Fixed));
         if remaining.is_none() && is_fixed {

@@ -2,8 +2,8 @@
 
 use muster_base::{money::CostTotal, time::Date};
 use muster_core::{
+    brief::page::OpenItem,
     plan::{PlanAction, PlanTotal, PlanView},
-    result::page::OpenItem,
     text::{day::format_near_day, i18n::tr, money::format_sums},
 };
 

@@ -76,10 +76,12 @@ impl Replica {
     /// the running review behind them.
     pub(super) fn store_findings(&mut self, id: ReviewId, now: Timestamp) -> WriteResult {
         let workspace = self.snapshot();
-        let mut list = workspace.findings(workspace.reviews.get(&id).ok_or(Refusal::NoReview)?);
+        let review = workspace.reviews.get(&id).ok_or(Refusal::NoReview)?;
+        let mut list = workspace.findings(review);
         if list.rated.is_none_or(|it| it.id != id || it.phase() == Phase::Finished) {
             list.findings.retain(|it| !it.is_proposed);
         }
+        list.number_new_findings(review);
         let entries = list.entries_to_take_all(&list.occasion(workspace.me, now.date()));
         if entries.is_empty() || self.my_role() < Some(Role::Facilitator) {
             return Ok(Vec::new());

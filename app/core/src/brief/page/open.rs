@@ -147,7 +147,7 @@ impl OpenItem {
             state: Some(finding.state),
             severity: Some(finding.severity),
             title: finding.title.clone(),
-            is_unchecked: source.has_checks
+            is_unchecked: !source.brief.checks.is_empty()
                 && finding.check.is_none()
                 && !finding.questions.is_empty(),
             is_untouched: row.is_untouched(),

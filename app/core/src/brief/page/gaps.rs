@@ -29,8 +29,7 @@ pub struct FurtherGaps {
 
 impl FurtherGaps {
     pub(super) fn new(source: &PageSource<'_>) -> Self {
-        let PageSource { workspace, review, .. } = *source;
-        let Some(framework) = source.framework else { return Self::default() };
+        let PageSource { workspace, review, framework, .. } = *source;
         // The list adds later checks to the latest ratings. The page of an earlier review has its
         // own gaps.
         let latest = workspace.rated_review(workspace.newest_review(review));
@@ -39,7 +38,7 @@ impl FurtherGaps {
         } else {
             review.shortfalls(framework)
         };
-        let unfixed = || source.findings.iter().filter(|it| it.state != FindingState::Fixed);
+        let unfixed = || source.brief.findings().filter(|it| it.state != FindingState::Fixed);
         let is_further = |gap: &&Shortfall| {
             let is_outdated = !gap.is_checked() && source.is_fixed_since(&gap.question);
             !is_outdated && unfixed().all(|it| !it.questions.contains(&gap.question))

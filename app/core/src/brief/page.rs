@@ -1,17 +1,16 @@
-//! The first page of a result: a selection from its brief and from the plan of a given day. Result,
-//! `muster result`, the board summary, the report and the slides all begin with it.
+//! What follows from the ratings and the plan of a day together. Result, `muster result`, the board
+//! summary, the report and the slides all begin with it.
 //!
 //! It answers five questions. Where do we stand? Is it getting better? What is open, and who fixes
 //! it by when? What was fixed? What must we decide?
 //!
 //! **Invariant:** it never says who answered what. Its lists are complete. Every output has the
-//! same [rows](BoardSummary::rows) and paragraphs of them, and cuts no sentence.
+//! same [rows](Brief::rows) and paragraphs of them, and cuts no sentence.
 
-mod footnote;
 mod gaps;
 mod open;
-mod outlook;
 mod paragraphs;
+mod remarks;
 mod standing;
 
 use std::{cmp::Reverse, collections::BTreeSet};
@@ -34,10 +33,10 @@ pub use self::{
     paragraphs::PageParagraph,
     standing::{Standing, TierStep},
 };
+use super::{Brief, BriefFinding, BriefSource, Essential, MovedSubject, ScoreTable};
 use crate::{
-    brief::{Brief, BriefFinding, Essential, MovedSubject, ScoreTable},
     charts::scores::ScoreChart,
-    plan::{PlanAction, PlanFinding, PlanRoutine, PlanTotal, PlanView, Progress},
+    plan::{PlanFinding, PlanTotal, PlanView},
     text::{
         day::format_month,
         i18n::tr,
@@ -45,40 +44,23 @@ use crate::{
     },
 };
 
-/// Number of steps that take the place of open findings.
-const STEPS: usize = 3;
-
-/// A result in the order in which it is read. Texts and lists are empty where there is nothing to
-/// say.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+/// The part of a [`Brief`] that changes with the plan and its day. Texts and lists are empty where
+/// there is nothing to say.
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct BoardSummary {
-    /// Day of the plan.
-    pub day: Date,
     /// The rating, with the direction of its tier and the month of an earlier one, without a full
     /// stop.
     pub headline: String,
     /// Counts the open findings, without a full stop.
     pub status: String,
-    /// The facilitator's own words.
-    pub summary: String,
-    /// Says that the tier rests on the lead's judgements, if it does.
-    pub reliance: String,
-    /// Names what holds back a tier that the score would reach.
-    pub held_back: String,
-    /// Without a summary, how far the plan goes towards the next tier. In any case, the remarks
-    /// that qualify the tier.
-    pub outlook: String,
     /// Month of the rating, if the review was finished in an earlier one.
     pub rated_in: Option<String>,
     /// Month in which the summary was written, if that is an earlier one.
     pub written_in: Option<String>,
-    /// The decision that the board is asked for.
-    pub decision: String,
+    /// Month of the previous review, or its title if this one has the same month.
+    pub previous: String,
     pub standing: Standing,
-    /// The dimensions, the best first.
-    pub scores: ScoreTable,
-    /// The measure of `scores`, if it has another scale than the score in the headline.
-    #[serde(skip)]
+    /// The measure of the dimensions, if it has another scale than the score in the headline.
     pub other_measure: Option<String>,
     /// The worst first.
     pub essentials: Vec<PageEntry>,
@@ -87,41 +69,15 @@ pub struct BoardSummary {
     pub open: Vec<OpenItem>,
     /// The gaps that none of those findings covers.
     pub gaps: FurtherGaps,
-    /// The findings of the last signed report that were deleted since, with the reason.
-    pub withdrawn: PageList,
-    /// Those whose severity a person or a retest has lowered since.
-    pub lowered: PageList,
     /// The subjects that were fixed or passed a check after they were rated. Advice on their rating
     /// is out of date.
-    #[serde(skip)]
     pub recovered: BTreeSet<NodeId>,
-    /// The total of the plan. Overruns are in its rows, because no earlier page need have had the
-    /// same actions.
-    pub total: String,
-    /// Steps towards the next tier, if no finding is open.
-    pub steps: PageList,
     /// The findings that were fixed since the previous review.
     pub fixed: PageList,
-    /// Takes the place of `fixed` while that is empty.
-    pub strengths: PageList,
     /// Subjects that are rated a whole level lower than last time, the most severe first.
     pub worse: PageList,
     /// Subjects that are rated higher, comparing like with like.
     pub better: PageList,
-    /// Other actions that were done since then.
-    pub done: PageList,
-    /// The latest figure of each routine.
-    pub measured: PageList,
-    pub overdue_routines: PageList,
-    /// The part of the footnote that every view needs: the number of people if some didn't answer,
-    /// and of the judgements.
-    #[serde(skip)]
-    pub grounds: String,
-    /// The part that belongs to the chart: the dimensions whose earlier scores it leaves out.
-    #[serde(skip)]
-    pub uncompared: String,
-    /// The basis of the rating, and a doubt that could change the tier.
-    pub footnote: String,
 }
 
 /// A list with its heading.
@@ -197,123 +153,92 @@ impl PageList {
 struct PageSource<'a> {
     workspace: &'a Workspace,
     review: &'a Review,
-    framework: Option<&'a Framework>,
+    framework: &'a Framework,
     brief: &'a Brief,
     plan: &'a PlanView,
-    /// The findings of the review in their state of today.
-    findings: Vec<&'a BriefFinding>,
-    /// Without any check, the footnote says so once, and nothing is marked.
-    has_checks: bool,
 }
 
-impl BoardSummary {
-    /// Joins `brief`, which is that of `review`, with the plan of `today`.
-    pub fn new(workspace: &Workspace, review: &Review, brief: &Brief, today: Date) -> Self {
-        let plan = &PlanView::new(workspace, review, today);
-        let findings = plan.findings.iter().map(|it| &it.finding).collect();
-        let source = PageSource {
-            workspace,
-            review,
-            framework: workspace.framework_of(review).map(AsRef::as_ref),
-            brief,
-            plan,
-            findings,
-            has_checks: !brief.checks.is_empty(),
-        };
-        let previous = source.previous_name();
-        let written_on = workspace.written_summary(review).map(|it| it.day);
-        let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
-        let judged_on = local_time::judged_on(review);
-        let rated_in = (!source.is_first_report() && is_in_later_month(today, judged_on))
-            .then(|| format_month(judged_on, today));
-        let gaps = FurtherGaps::new(&source);
-        let recovered = source.find_recovered();
-        let status = match source.count_open(&gaps) {
+/// Gives `brief` its page, and the remarks that depend on the plan.
+pub(super) fn join_with_plan(source: &BriefSource<'_>, brief: &mut Brief) {
+    let (workspace, review, plan) = (source.workspace, source.now.review, &*source.plan);
+    let source = PageSource { workspace, review, framework: source.now.framework, brief, plan };
+    let earlier_month = |day| is_in_later_month(plan.day, day).then(|| format_month(day, plan.day));
+    let rated_in =
+        earlier_month(local_time::judged_on(review)).filter(|_| !source.is_first_report());
+    let gaps = FurtherGaps::new(&source);
+    let previous = source.previous_name();
+    // In an update, the changes would otherwise read as today's news.
+    let dated = |list: &str| match &rated_in {
+        Some(month) => tr!("board-list-in", list = list, month = month),
+        None => list.to_owned(),
+    };
+    let page = BoardSummary {
+        worse: PageList::new(dated(tr!("board-worse")), source.moved(|it| it.is_worse)),
+        better: PageList::new(dated(tr!("why-better")), source.moved(|it| it.is_better)),
+        headline: standing::state_headline(&source, rated_in.as_deref()),
+        status: match source.count_open(&gaps) {
             status if status.is_empty() || rated_in.is_none() => status,
             status => tr!("board-today", status = labels::lower_first(&status)),
-        };
-        Self {
-            day: today,
-            headline: standing::state_headline(&source, rated_in.as_deref()),
-            status,
-            summary: brief.summary.clone(),
-            reliance: brief.reliance.as_ref().map_or_default(ToString::to_string),
-            held_back: outlook::describe_held_back(&source),
-            outlook: outlook::write_outlook(&source),
-            written_in: written_on
-                .filter(|it| is_in_later_month(today, *it))
-                .map(|it| format_month(it, today)),
-            rated_in,
-            decision: plan
-                .request
-                .as_ref()
-                .filter(|it| it.is_current(plan.day))
-                .map_or_default(|it| it.text.clone()),
-            standing: Standing::new(brief, &previous),
-            scores: ScoreTable { previous_title: previous, ..brief.scores.clone().best_first() },
-            other_measure: source.other_measure(),
-            essentials: source.essentials(),
-            open: open::list_open(&source),
-            gaps,
-            withdrawn: list_withdrawn(plan),
-            lowered: list_lowered(plan),
-            total: plan.total().describe_now(),
-            steps: source.steps(&recovered),
-            recovered,
-            fixed: source.fixed(),
-            strengths: source.strengths(),
-            worse: PageList::new(tr!("board-worse"), source.moved(|it| it.is_worse)),
-            better: PageList::new(tr!("why-better"), source.moved(|it| it.is_better)),
-            done: list_other_work(plan),
-            measured: PageList::new(tr!("board-measured"), latest_figures(plan)),
-            overdue_routines: PageList::new(
-                tr!("board-overdue-routines"),
-                overdue.map(|it| PageEntry::plain(it.title.clone())),
-            ),
-            grounds: brief.describe_grounds(),
-            uncompared: footnote::name_uncompared(&source),
-            footnote: footnote::write_footnote(&source),
-        }
-    }
+        },
+        rated_in,
+        written_in: workspace.written_summary(review).and_then(|it| earlier_month(it.day)),
+        standing: Standing::new(brief, &previous),
+        previous,
+        other_measure: source.other_measure(),
+        essentials: source.essentials(),
+        open: open::list_open(&source),
+        gaps,
+        recovered: source.find_recovered(),
+        fixed: source.fixed(),
+    };
+    brief.add_remarks(remarks::describe_outlook_and_basis(&source));
+    brief.page = page;
+}
 
-    /// Returns the headline and the status as sentences, a line each.
-    pub fn title(&self) -> String {
-        let headline = &self.headline;
-        match self.status.as_str() {
-            "" => format!("{headline}."),
-            status => format!("{headline}.\n{status}."),
-        }
-    }
-
-    /// Returns Muster's sentences about the tier, which follow the summary.
-    pub fn explain_tier(&self) -> String {
-        join_filled(&[&self.reliance, &self.held_back, &self.outlook], " ")
-    }
-
+impl Brief {
     /// Returns the summary, after its month if that is an earlier one.
     pub fn dated_summary(&self) -> String {
-        let text = &self.summary;
-        match &self.written_in {
-            Some(month) if !text.is_empty() => {
-                tr!("board-earlier-summary", month = month, text = text)
-            }
-            _ => text.clone(),
+        match &self.page.written_in {
+            Some(month) => tr!("board-earlier-summary", month = month, text = &self.summary),
+            None => self.summary.clone(),
         }
     }
 
-    /// Returns the chart of the dimensions. Its legend calls the scores of an earlier month by that
-    /// month.
+    /// Returns the decision that the board is asked for; empty if there is none.
+    pub fn decision(&self) -> &str {
+        let request = self.plan.request.as_ref();
+        request.filter(|it| it.is_current(self.plan.day)).map_or("", |it| &it.text)
+    }
+
+    /// Returns the dimensions, the best first.
+    pub fn ranked_scores(&self) -> ScoreTable {
+        ScoreTable {
+            previous_title: self.page.previous.clone(),
+            ..self.scores.clone().best_first()
+        }
+    }
+
+    /// Returns the chart of those. Its legend calls the scores of an earlier month by that month.
     pub fn chart(&self) -> ScoreChart {
-        let mut chart = self.scores.chart();
-        if let Some(month) = &self.rated_in {
+        let mut chart = self.ranked_scores().chart();
+        if let Some(month) = &self.page.rated_in {
             // “January” beside “January 2026” would read as a misprint.
-            let needs_year = self.scores.previous_title.split(' ').next() == Some(month);
-            chart.legend[0] =
-                if needs_year { format!("{month} {}", self.day.parts().0) } else { month.clone() };
+            let needs_year = self.page.previous.split(' ').next() == Some(month);
+            let year = self.plan.day.parts().0;
+            chart.legend[0] = if needs_year { format!("{month} {year}") } else { month.clone() };
         }
         chart
     }
 
+    /// Returns an entry whose rating rests on a check, or on answers alone. Without any check, the
+    /// footnote says so once, and nothing is marked.
+    fn entry(&self, text: &str, is_met: Option<bool>, is_checked: bool) -> PageEntry {
+        let is_unchecked = !self.checks.is_empty() && !is_checked;
+        PageEntry { is_met, is_unchecked, ..PageEntry::plain(text.to_owned()) }
+    }
+}
+
+impl BoardSummary {
     /// Counts the essentials that are met. On a scale of maturity, it names the level that they
     /// need.
     pub fn count_essentials(&self, framework: &Framework) -> String {
@@ -338,10 +263,6 @@ impl BoardSummary {
 }
 
 impl PageSource<'_> {
-    fn open_findings(&self) -> impl Iterator<Item = &BriefFinding> {
-        self.findings.iter().copied().filter(|it| it.state.is_open())
-    }
-
     fn version(&self) -> Option<ReportVersion> {
         self.workspace.reports.shown.as_ref().map(|it| it.version)
     }
@@ -353,7 +274,6 @@ impl PageSource<'_> {
             || (self.review.phase() != Phase::Finished && self.review.corrections.is_empty())
     }
 
-    /// Names the previous review by its month, or by its title if this one has the same month.
     fn previous_name(&self) -> String {
         let [.., before, _] = self.brief.trend.as_slice() else { return String::new() };
         let [then, now] = [before.as_of, local_time::judged_on(self.review)]
@@ -362,10 +282,11 @@ impl PageSource<'_> {
     }
 
     fn count_open(&self, gaps: &FurtherGaps) -> String {
-        let critical = self.open_findings().filter(|it| it.severity == Severity::Critical).count();
+        let critical =
+            self.brief.open_findings().filter(|it| it.severity == Severity::Critical).count();
         let has_no_list = self.version() == Some(ReportVersion::RatingsAlone);
         let is_unrated = !self.brief.has_result() || self.review.rates_groups() || has_no_list;
-        let open = match (critical, self.open_findings().count()) {
+        let open = match (critical, self.brief.open_findings().count()) {
             (_, 0) if is_unrated => String::new(),
             (_, 0) if gaps.count > 0 => tr!("board-none-open-but", gaps = &gaps.counted),
             (_, 0) => tr!("board-none-open").to_owned(),
@@ -402,21 +323,11 @@ impl PageSource<'_> {
         all.filter(|it| self.gap_found_since(it).is_none()).cloned().collect()
     }
 
-    /// Returns an entry whose rating rests on `check`, or on answers alone.
-    fn entry<T>(&self, text: &str, is_met: Option<bool>, check: Option<&T>) -> PageEntry {
-        PageEntry {
-            text: text.to_owned(),
-            is_met,
-            is_unchecked: self.has_checks && check.is_none(),
-            ..PageEntry::default()
-        }
-    }
-
     /// Returns whether `question` has findings, and all were fixed since it was rated.
     fn is_fixed_since(&self, question: &NodeId) -> bool {
         let review = self.review;
         let shows_rise = |finding: &ListedFinding| {
-            let framework = self.framework?;
+            let framework = self.framework;
             let option = review.result.as_ref()?.questions.get(question)?.option?;
             let level = framework.scale_of(framework.node(question)?)?.options.get(option)?;
             Some(finding.is_improved_by(framework, &level.id))
@@ -479,7 +390,11 @@ impl PageSource<'_> {
             },
             Some(_) => PageEntry {
                 severity: it.severity,
-                ..self.entry(&it.title, it.is_met, self.review.check_of(&it.question))
+                ..self.brief.entry(
+                    &it.title,
+                    it.is_met,
+                    self.review.check_of(&it.question).is_some(),
+                )
             },
             None => PageEntry::plain(tr!("board-unrated", title = &it.title)),
         };
@@ -490,27 +405,6 @@ impl PageSource<'_> {
         // A long list leaves out the last ticks, and must not hide a judgement among them.
         entries.sort_by_key(|it| (it.mark(), !it.is_judged));
         entries
-    }
-
-    fn steps(&self, recovered: &BTreeSet<NodeId>) -> PageList {
-        if self.open_findings().next().is_some() {
-            return PageList::default();
-        }
-        let explanation = &self.brief.explanation;
-        let mut steps: Vec<_> = explanation.steps.iter().collect();
-        // A subject whose finding was just closed is still rated as it was.
-        steps.retain(|it| {
-            self.brief.finding_state(&it.question).is_none() && !recovered.contains(&it.question)
-        });
-        let heading = match &explanation.next_tier {
-            Some(tier) => tr!("board-steps-towards", tier = tier),
-            None => tr!("board-steps").to_owned(),
-        };
-        let steps = steps.into_iter().take(STEPS).map(|it| match it.fix.as_str() {
-            "" => tr!("brief-close-gap", subject = &it.title),
-            fix => fix.to_owned(),
-        });
-        PageList::new(heading, steps.map(PageEntry::plain))
     }
 
     /// Returns whether `occasion` was before the time that the plan covers.
@@ -548,27 +442,20 @@ impl PageSource<'_> {
         let describe = |row: &PlanFinding| {
             let finding = &row.finding;
             let seen = Some(finding.note.as_str()).filter(|it| !it.is_empty());
-            let subject = self
-                .framework
-                .and_then(|it| Some(it.short_title(it.node(finding.questions.first()?)?)));
+            let (framework, first) = (self.framework, finding.questions.first());
+            let subject = first.and_then(|it| Some(framework.short_title(framework.node(it)?)));
             // A subject that has further findings isn't fixed as a whole.
-            let is_only = self
-                .findings
-                .iter()
-                .filter(|it| it.questions.first() == finding.questions.first())
-                .count()
-                == 1;
+            let is_only =
+                self.brief.findings().filter(|it| it.questions.first() == first).count() == 1;
             let quoted = if row.listed.title.is_empty() {
                 finding.title.clone()
             } else {
                 tr!("labels-quoted", text = &finding.title)
             };
             let subject = subject.filter(|it| finding.questions.len() == 1 && !it.ends_with('?'));
-            let has_climbed = self.framework.zip(row.listed.shortfall.as_ref()).is_some_and(
-                |(framework, level)| {
-                    row.listed.is_improved_by(framework, level) && is_gap(framework, finding, level)
-                },
-            );
+            let has_climbed = row.listed.shortfall.as_ref().is_some_and(|level| {
+                row.listed.is_improved_by(framework, level) && is_gap(framework, finding, level)
+            });
             // Another finding may have the subject as its title.
             let is_named = !is_only && !row.listed.title.is_empty();
             // The board knows it by the title of its row.
@@ -596,7 +483,7 @@ impl PageSource<'_> {
                     (false, None) => name,
                 },
                 cost: PlanTotal::new(&row.actions).describe(),
-                ..self.entry(&text, Some(true), seen.as_ref())
+                ..self.brief.entry(&text, Some(true), seen.is_some())
             }
         };
         // A month after the first review, it is news that nothing was fixed.
@@ -607,32 +494,22 @@ impl PageSource<'_> {
         if is_expected { PageList { heading, entries } } else { PageList::new(heading, entries) }
     }
 
-    fn strengths(&self) -> PageList {
-        if self.plan.findings_in(FindingState::Fixed).next().is_some() {
-            return PageList::default();
-        }
-        let entries = self
-            .brief
-            .strengths
-            .iter()
-            .map(|it| self.entry(&it.title, Some(true), self.review.check_of(&it.question)));
-        PageList::new(tr!("brief-strengths"), entries)
-    }
-
     /// Lists the subjects that moved in one direction, by the severity of their gaps and then by
     /// their priority.
     fn moved(&self, is_wanted: fn(&MovedSubject) -> bool) -> Vec<PageEntry> {
         let mut moved: Vec<_> = self.brief.moved.iter().filter(|it| is_wanted(it)).collect();
-        if let Some(framework) = self.framework {
-            let gaps = self.review.shortfalls(framework);
-            moved.sort_by_key(|moved| {
-                let gap = gaps.iter().find(|it| it.question == moved.question && moved.is_worse);
-                (Reverse(gap.map(|it| it.severity)), framework.place_by_priority(&moved.question))
-            });
-        }
+        let gaps = self.review.shortfalls(self.framework);
+        moved.sort_by_key(|moved| {
+            let gap = gaps.iter().find(|it| it.question == moved.question && moved.is_worse);
+            (Reverse(gap.map(|it| it.severity)), self.framework.place_by_priority(&moved.question))
+        });
         let describe = |it: &MovedSubject| PageEntry {
             question: Some(it.question.clone()),
-            ..self.entry(&it.title, Some(it.is_better), self.review.check_of(&it.question))
+            ..self.brief.entry(
+                &it.title,
+                Some(it.is_better),
+                self.review.check_of(&it.question).is_some(),
+            )
         };
         moved.into_iter().map(describe).collect()
     }
@@ -646,67 +523,10 @@ fn is_gap(framework: &Framework, finding: &BriefFinding, level: &OptionId) -> bo
     })
 }
 
-fn list_withdrawn(plan: &PlanView) -> PageList {
-    PageList::new(
-        tr!("board-withdrawn"),
-        plan.withdrawn.iter().map(|it| PageEntry::plain(it.describe())),
-    )
-}
-
-fn list_lowered(plan: &PlanView) -> PageList {
-    let describe = |row: &PlanFinding| {
-        let now = labels::severity(row.finding.severity).to_lowercase();
-        Some(PageEntry::plain(format!(
-            "{} ({now}, {})",
-            row.finding.title,
-            row.describe_lowering()?
-        )))
-    };
-    PageList::new(tr!("board-lowered"), plan.findings.iter().filter_map(describe))
-}
-
 fn is_in_later_month(day: Date, other: Date) -> bool {
     let [month, other] = [day, other].map(|it| {
         let (year, month, _) = it.parts();
         (year, month)
     });
     month > other
-}
-
-/// Lists the finished actions that belong to no finding.
-fn list_other_work(plan: &PlanView) -> PageList {
-    // The fix of a reopened finding isn't both suggested and done, unless its cost is part of the
-    // total.
-    let is_suggested = |action: &PlanAction| {
-        plan.findings.iter().flat_map(|it| &it.suggestion).any(|it| it.title == action.title)
-    };
-    let done = plan
-        .other_actions
-        .iter()
-        .filter(|it| it.progress == Progress::Done && (it.cost.is_some() || !is_suggested(it)));
-    let entries = done.map(|it| PageEntry {
-        cost: PlanTotal::new([it]).describe(),
-        ..PageEntry::plain(it.title.clone())
-    });
-    PageList::new(tr!("board-also-done"), entries)
-}
-
-/// Returns the latest figure of each routine with the one before it, newest first.
-fn latest_figures(plan: &PlanView) -> impl Iterator<Item = PageEntry> {
-    let describe = |routine: &PlanRoutine| {
-        let mut runs =
-            routine.history.iter().rev().filter_map(|it| Some((it.day, it.figure.as_ref()?)));
-        let (day, figure) = runs.next()?;
-        let text =
-            tr!("board-figure", figure = figure.phrase(), month = format_month(day, plan.day));
-        Some(match runs.next().filter(|&(_, earlier)| earlier != figure) {
-            Some((_, before)) => {
-                (day, format!("{text}, {}", tr!("board-was", value = &before.value)))
-            }
-            None => (day, text),
-        })
-    };
-    let mut figures: Vec<_> = plan.routines.iter().filter_map(describe).collect();
-    figures.sort_by_key(|&(day, _)| Reverse(day));
-    figures.into_iter().map(|(_, text)| PageEntry::plain(text))
 }

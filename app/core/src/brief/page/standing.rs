@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::PageSource;
 use crate::{
-    brief::{Brief, EarlierSource, Statement, Trend},
+    brief::{Brief, EarlierSource, Statement, Topic, Trend},
     setup::defaults,
     text::{i18n::tr, labels},
 };
@@ -42,7 +42,7 @@ impl Standing {
         // A mark on a lower step would show a climb.
         let is_borrowed = rank_before < overall.rank
             && matches!(
-                brief.change.first(),
+                brief.on(Topic::Change).next(),
                 Some(Statement::TierChange {
                     trend: Trend::Neutral(
                         EarlierSource::OtherPeople
@@ -93,7 +93,9 @@ impl Standing {
 }
 
 fn score_change(brief: &Brief) -> Option<(&str, Trend)> {
-    let Statement::ScoreChange { before, trend, .. } = brief.change.last()? else { return None };
+    let Statement::ScoreChange { before, trend, .. } = brief.on(Topic::Change).next_back()? else {
+        return None;
+    };
     Some((before, *trend))
 }
 
@@ -109,13 +111,12 @@ pub(super) fn state_headline(source: &PageSource<'_>, month: Option<&str>) -> St
     let Statement::Headline { result, .. } = &mut headline else {
         return as_of(headline.to_string());
     };
-    let change = match brief.change.first() {
+    let change = match brief.on(Topic::Change).next() {
         Some(Statement::TierChange { before, trend, .. }) => Some((before, *trend)),
         Some(_) | None => None,
     };
     // Muster knows the subject of the default framework's sentence, so it can change the verb.
-    let is_default =
-        source.framework.is_some_and(|it| it.pack().id.as_str() == defaults::FRAMEWORK);
+    let is_default = source.framework.pack().id.as_str() == defaults::FRAMEWORK;
     let tiers = &brief.overall.tiers;
     let tier = brief.overall.rank.and_then(|it| tiers.get(it)).filter(|_| is_default);
     let tier = tier.map(|(name, _)| name);
