@@ -47,7 +47,7 @@
 
 #let decision((label, first, rest)) = block(width: 100%, fill: rgb("#e9edfb"), radius: 5pt, inset: (x: 12pt, y: 7pt), above: 9pt, breakable: false, {
   line-of(label, size: 9pt, fill: accent)
-  line-of(first, size: 12pt, weight: 600)
+  line-of(first, size: 11pt, weight: 600)
   line-of(rest, size: 10pt)
 })
 
@@ -66,7 +66,7 @@
   for (nth, row) in it.rows.enumerate(start: 1) {
     // A second sheet has more than the footnote.
     block(width: 100%, spacing: 0pt, sticky: nth == it.rows.len(), stroke: (top: 0.5pt + hair), inset: (y: 4pt), breakable: is-long((row.text, ..row.work)), grid(
-      columns: (54pt, 1fr),
+      columns: (52pt, 1fr),
       if row.severity != none { pad(top: 3pt, severity(row.severity)) } else { line-of(row.label, fill: muted) },
       {
         // A long remark takes a second line, and leaves the title its room.
@@ -86,11 +86,10 @@
 }
 
 #let board-page(it) = {
-  set text(size: 9pt, top-edge: 1.02em, bottom-edge: -0.3em)
+  set text(size: 9pt, top-edge: 0.99em, bottom-edge: -0.28em)
   set par(leading: 0pt, spacing: 0pt)
   show heading: it => block(spacing: 0pt, text(size: 11pt, it.body))
-  // The parts share a little of the room that is left.
-  let gap = { v(9pt); v(0.1fr) }
+  let gap = v(10pt)
 
   if input.logo != none {
     block(width: 100%, below: 10pt, align(right, image(input.logo, alt: input.labels.logo, height: 9mm)))
@@ -111,7 +110,6 @@
     grid(columns: (1fr, 173pt), scores, marked-list(it.essentials))
   }
   v(3pt)
-  v(0.05fr)
   paragraphs(it.above_rows, 2pt)
   if it.rows.len() > 0 { gap; open-rows(it) }
   if it.below_rows != () {

@@ -304,8 +304,8 @@ const LAYERS: &[(&str, &[&str])] = &[
         "series", "findings", "review", "people", "plan",
     ]),
     ("app/core/src", &[
-        "text", "charts", "use_case", "setup", "people", "collect", "brief", "plan", "navigation", "result", "discuss",
-        "next_step", "import", "caution",
+        "text", "charts", "use_case", "setup", "people", "collect", "finding", "plan", "brief", "navigation", "result",
+        "discuss", "next_step", "import", "caution",
     ]),
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
     ("sync/node/src", &["format", "store", "replica", "transport", "node"]),

@@ -3,6 +3,7 @@
 mod asking;
 mod confirmed_answers;
 mod hostile_replies;
+mod large_files;
 mod mapped_tables;
 mod merging;
 mod open_file;

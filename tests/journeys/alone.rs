@@ -101,7 +101,7 @@ fn an_estimate_is_continued_with_colleagues_in_the_same_review() {
     mara.give_names();
     // The short form has no question for HR.
     mara.click_each(&["HR: Ida Berg", "Email"]);
-    mara.follow_blue(&["Add 1 person"]);
+    mara.click("Add 1 person");
     mara.sees("Not asked yet");
     let review = mara.workspace().current_review().unwrap();
     assert!(review.due.is_some() && !review.is_short_form());

@@ -19,7 +19,7 @@ fn add_people(mara: &mut User, route: &str) {
     mara.sees("Already added");
     mara.sees("Technician");
     mara.click_each(&["Remove Sue Park from the list", "IT: Tom Hale", route]);
-    mara.follow_blue(&["Add 2 people"]);
+    mara.click("Add 2 people");
 }
 
 /// Returns the number of scored questions of each member and invited person.

@@ -5,7 +5,12 @@ use std::sync::Arc;
 
 use muster_system::background::{BackgroundSync, Launcher as _};
 
-use super::{User, invited_colleague::add_ben, laptops::FakeSystem, team::Team};
+use super::{
+    User,
+    invited_colleague::{add_ben, list_ben},
+    laptops::FakeSystem,
+    team::Team,
+};
 
 const TICK: &str = "Keep syncing after I close the window";
 
@@ -18,12 +23,12 @@ fn on_system(mut user: User, system: &Arc<FakeSystem>) -> User {
 #[test]
 fn the_tick_counts_only_with_the_consent_and_settings_change_it() {
     for (steps, is_on) in [
-        (&["Continue", "Print", "Continue", "Done"][..], true),
-        (&[TICK, "Continue", "Print", "Continue", "Done"], false),
+        (&["Add 1 person", "Print", "Continue", "Done"][..], true),
+        (&[TICK, "Add 1 person", "Print", "Continue", "Done"], false),
     ] {
         let team = Team::offline();
         let system = Arc::<FakeSystem>::default();
-        let mut mara = on_system(add_ben(&team), &system);
+        let mut mara = on_system(list_ben(&team), &system);
         mara.sees(TICK);
         assert!(!system.has_login_entry());
         mara.click_each(steps);

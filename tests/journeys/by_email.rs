@@ -16,7 +16,6 @@ use super::{
 
 fn invite_ben(team: &Team) -> PathBuf {
     let mut mara = add_ben(team);
-    mara.click("Continue");
     mara.print_code();
     mara.send_email("Write email: Ben")
 }

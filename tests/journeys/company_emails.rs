@@ -83,6 +83,12 @@ fn answer(person: usize, nth: usize) -> (usize, &'static str) {
     (1 + (person + 2 * nth) % 5, REASONS[person / 5][(person + nth) % 6])
 }
 
+/// Returns whether a level counts with this reason: punctuation sets it off, and it has no number
+/// that could be a level.
+fn is_clear(reason: &str) -> bool {
+    !reason.trim_start().starts_with(char::is_alphabetic) && !reason.contains("2FA")
+}
+
 /// Breaks lines after 72 characters at most, as plain text has them.
 fn wrap(text: &str) -> String {
     let mut wrapped = String::new();
@@ -159,13 +165,13 @@ fn ask_all(home: &Path) -> User {
     let areas = ["Management", "Finance", "HR", "IT", "Facilities"];
     mara.choose_areas(&PEOPLE.map(|(name, ..)| name), &areas.repeat(2));
     mara.click_each(&["Email", "Add 10 people", "Ask 10 people"]);
-    mara.sees("The drafts are ready");
-    mara.click("In the browser");
+    mara.wait("the drafts", |it| crate::shows(it, "Options"));
+    mara.click_each(&["Options", "In the browser"]);
     mara
 }
 
 #[test]
-fn one_click_records_ten_emails_with_every_level_and_reason() {
+fn ten_emails_are_read_to_the_end_and_one_click_records_every_clear_level_with_its_reason() {
     let home = tempfile::tempdir().unwrap();
     let replies = tempfile::tempdir().unwrap();
     let mut mara = ask_all(home.path());
@@ -174,20 +180,22 @@ fn one_click_records_ten_emails_with_every_level_and_reason() {
         let request = mara.copy(&format!("Copy the text for {name}"));
         let references: Vec<_> = recorded(&mara, name).into_iter().map(|(id, _)| id).collect();
         write_reply(replies.path(), person, &request, &references);
-        count += references.len();
+        count += (0..references.len()).filter(|it| is_clear(answer(person, *it).1)).count();
     }
     mara.click("I have sent these 10 emails");
     mara.sees("Asked · ");
     mara.drop_file(replies.path());
     mara.sees("Chief Financial Officer");
-    assert!(!crate::shows_text(&mara.window, "unclear"));
+    assert!(!crate::shows(&mara.window, &format!("Record {count} answers")), "some are unread");
+    mara.read_replies();
     mara.click(&format!("Record {count} answers"));
     mara.sees(&format!("{count} answers recorded"));
     for (person, (name, ..)) in PEOPLE.into_iter().enumerate() {
         for (nth, (reference, given)) in recorded(&mara, name).into_iter().enumerate() {
             let (number, reason) = answer(person, nth);
             let note = reason.trim_start_matches(|it: char| !it.is_alphabetic());
-            assert_eq!(given, Some((level(number), note.to_owned())), "{name}, {reference}");
+            let expected = is_clear(reason).then(|| (level(number), note.to_owned()));
+            assert_eq!(given, expected, "{name}, {reference}");
         }
     }
 }
@@ -206,7 +214,8 @@ fn an_unclear_line_waits_across_a_restart_and_goes_with_an_undo() {
     mara.click("Undo");
     mara.wait("no line", |it| !crate::shows(it, "Check 1 unclear line"));
     mara.paste(&reply);
-    mara.click("Record 1 answer");
+    // What was withdrawn returns only if she says so.
+    mara.click_each(&["Use this reply’s answers", "Record 1 answer"]);
     mara.sees("Check 1 unclear line");
 
     let mut mara = mara.return_after(1);

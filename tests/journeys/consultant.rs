@@ -137,6 +137,7 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
 
     mara.click("Write a summary");
     mara.replace_text(SUMMARY);
+    mara.click("Plan");
     mara.enter("Add a finding", "A finding of another client");
     mara.sees("A finding of another client");
     mara.window.key_press_modifiers(egui::Modifiers::COMMAND, egui::Key::Z);
@@ -147,7 +148,7 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     mara.sees("Start the next review");
     let report = save_report(&mut mara);
     let clicks = mara.take_clicks();
-    assert!(clicks <= 51, "{clicks} clicks");
+    assert!(clicks <= 52, "{clicks} clicks");
     for text in
         [SUMMARY, "The gate stands open at night", "Early-Stage", "Northwind", "Hal", "2020 H1"]
     {
@@ -166,7 +167,7 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
 
     let mut mara = mara.return_after(200);
     mara.sees("The next review is due");
-    mara.click("Open Northwind");
+    mara.click("Result");
     // The page has the day on which it is saved.
     let rating = |it: &str| it.split_once("## Findings").unwrap().1.to_owned();
     assert!(

@@ -8,7 +8,7 @@ use muster_model::control::ReviewState;
 use super::{
     assert_no_warnings,
     invited_colleague::{
-        add_ben, assert_not_done, counted, end_collecting, lane_of, reach_first_question,
+        assert_not_done, counted, end_collecting, lane_of, list_ben, reach_first_question,
     },
     team::Team,
 };
@@ -26,12 +26,12 @@ fn invite_colleagues(team: &Team) {
     mara.type_into("Paste names and addresses", &COLLEAGUES.join("\n"));
     mara.give_names();
     mara.choose_areas(&COLLEAGUES, &["Management", "IT", "HR", "Facilities", "Finance"]);
-    mara.click("Add 5 people");
     mara.sync_through_folder(&team.shared_folder());
+    mara.click("Add 5 people");
     mara.print_code();
     let invitations = COLLEAGUES.map(|it| mara.copy(&format!("Copy: {it}")));
     mara.click("Done");
-    assert_eq!(mara.take_clicks(), 10 + 2 * COLLEAGUES.len());
+    assert_eq!(mara.take_clicks(), 9 + 2 * COLLEAGUES.len());
     drop(mara);
 
     for (name, invitation) in COLLEAGUES.into_iter().zip(invitations) {
@@ -111,8 +111,8 @@ fn six_people_reach_the_same_signed_tier_through_a_folder_twice() {
     look_up_the_previous_result(&team);
     assert_eq!(run_review(&team, 3), "Strategic");
     let mut mara = team.start("Mara");
-    mara.click("Home");
-    mara.sees("Up from Early-Stage · +1.0");
+    mara.click("Result");
+    mara.sees("Was Early-Stage in ");
     assert_no_warnings();
 }
 
@@ -124,8 +124,9 @@ fn request_files(team: &Team) -> Vec<PathBuf> {
 #[test]
 fn a_colleague_answers_after_a_holiday_corrects_a_level_and_need_not_come_back() {
     let team = Team::offline();
-    let mut mara = add_ben(&team);
+    let mut mara = list_ben(&team);
     mara.sync_through_folder(&team.shared_folder());
+    mara.click("Add 1 person");
     mara.print_code();
     let invitation = mara.copy("Copy: Ben");
     drop(mara);

@@ -8,12 +8,18 @@ use super::{User, team::Team};
 
 /// Mara adds Ben, to ask him about staffing.
 pub(super) fn add_ben(team: &Team) -> User {
+    let mut mara = list_ben(team);
+    mara.click("Add 1 person");
+    mara
+}
+
+/// The same, up to the last click.
+pub(super) fn list_ben(team: &Team) -> User {
     let mut mara = team.start("Mara");
     mara.click_each(&["Assess with others", "Start review", "Add people"]);
     mara.type_into("Paste names and addresses", "Ben <ben@example.com>");
     mara.choose_in_menu("Questions for Ben", "Only Staffing");
     mara.give_names();
-    mara.click("Add 1 person");
     mara
 }
 

@@ -55,7 +55,7 @@ fn describe(levels: &BTreeMap<String, String>) -> String {
 
 fn ask_all(mara: &mut User) {
     mara.click("Ask 12 people");
-    mara.sees("The drafts are ready");
+    mara.wait("the drafts", |it| crate::shows(it, "Options"));
     mara.click("Close");
 }
 
@@ -76,6 +76,7 @@ fn hold_first_review(mara: &mut User, inbox: &Path) -> BTreeMap<String, String> 
     let lines: Vec<_> = asked.iter().map(|it| format!("\n{} 3", it.reference)).collect();
     write_replies(mara, inbox, |_| lines.concat());
     mara.drop_file(inbox);
+    mara.read_replies();
     mara.follow_blue(&[
         &format!("Record {} answers", lines.len() * REPLIES.len()),
         "Start answering",
@@ -101,43 +102,41 @@ fn no_blue_button_records_an_answer_that_was_not_given_and_no_changes_take_one_c
     });
     mara.drop_file(inbox.path());
 
-    // She presses whatever is blue, beside every reply. That only notes the three absences.
-    let mut pressed = Vec::new();
-    for (name, ..) in REPLIES.iter().filter(|(name, ..)| !["Eli", "Fay"].contains(name)) {
-        mara.click(&format!("Reply from {name}"));
-        while let Some(button) = mara.blue_button() {
-            mara.click(&button);
-            pressed.push(format!("{name}: {button}"));
-        }
+    // She reads to the end, and presses whatever is blue. That records no level of a reply that
+    // leaves last time's answers open.
+    mara.read_replies();
+    while let Some(button) = mara.blue_button() {
+        mara.click(&button);
+        mara.read_replies();
     }
-    assert_eq!(pressed, ["Dot: Done"]);
     assert!(REPLIES.iter().all(|(name, ..)| levels(&mara, name).is_empty()));
 
-    mara.click("Reply from Abe");
     mara.take_clicks();
+    let mut expected = Vec::new();
     let by_hand = REPLIES.iter().filter(|(_, headers, ..)| headers.is_empty());
-    for (name, _, text, read) in by_hand {
-        // Each decision brings the next reply.
-        mara.sees(text.lines().last().unwrap());
-        let mut expected = last.clone();
-        let open: &[&str] = match *name {
-            "Abe" | "Lea" => &[],
-            "Ida" => &["T5", "T6"],
-            "Jon" => &["T5"],
-            "Kim" => &["T6"],
-            _ => {
-                expected.clear();
-                &[]
-            }
+    for (nth, (name, _, _, read)) in by_hand.enumerate() {
+        let open: Option<&[&str]> = match *name {
+            "Abe" | "Lea" => Some(&[]),
+            "Ida" => Some(&["T5", "T6"]),
+            "Jon" => Some(&["T5"]),
+            "Kim" => Some(&["T6"]),
+            _ => None,
         };
-        mara.click(if expected.is_empty() { "Wait for more" } else { "Nothing else changed" });
-        expected.retain(|question, _| !open.contains(&question.as_str()));
-        for (question, level) in read.split(' ').filter_map(|it| it.split_once('=')) {
-            expected.insert(question.to_owned(), level.to_owned());
-        }
-        mara.wait("the next reply", |it| !crate::shows(it, &format!("Reply from {name}")));
+        mara.click_nth(if open.is_some() { "Nothing else changed" } else { "Wait for more" }, nth);
+        let mut levels = last.clone();
+        levels.retain(|question, _| open.is_some_and(|it| !it.contains(&question.as_str())));
+        let read = read.split(' ').filter_map(|it| it.split_once('='));
+        levels.extend(read.map(|(question, level)| (question.to_owned(), level.to_owned())));
+        expected.push((name, levels));
+    }
+    assert!(REPLIES.iter().all(|(name, ..)| levels(&mara, name).is_empty()), "no choice records");
+    mara.read_replies();
+    let record = mara.blue_button().unwrap();
+    mara.click(&record);
+    assert_eq!(mara.take_clicks(), expected.len() + 1);
+    mara.wait("the answers", |_| true);
+    for (name, expected) in expected {
         assert_eq!(describe(&levels(&mara, name)), describe(&expected), "{name}");
-        assert_eq!(mara.take_clicks(), 1);
     }
     mara.sees("Check 4 unclear lines");
     mara.sees("“Back on Monday.”");

@@ -106,13 +106,12 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     mara.sees("Done · ");
     mara.drop_file(replies.path());
     if is_second {
-        for name in BY_MAIL {
-            mara.sees(&format!("{name}@example.com"));
-            mara.click("Nothing else changed");
+        mara.read_replies();
+        for nth in 0..BY_MAIL.len() {
+            mara.click_nth("Nothing else changed", nth);
         }
-    } else {
-        mara.follow_blue(&["Record 40 answers"]);
     }
+    mara.follow_blue(&["Record 40 answers"]);
     mara.follow_blue(&["Start answering"]);
     mara.answer_all(level);
     mara.click("Finish");
@@ -149,7 +148,7 @@ fn add_people(mara: &mut User) -> String {
     );
     mara.click_each(&["Choose Other for the rest", "Email"]);
     mara.choose_in_menu("How Ben answers", "Muster");
-    mara.follow_blue(&["Add 6 people"]);
+    mara.click("Add 6 people");
     mara.print_code();
     let invitation = mara.copy("Copy: Ben");
     mara.click("Done");
@@ -260,10 +259,9 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("Security has improved to Strategic");
     mara.sees("up from 2.0");
     finish_with_fixes(&mut mara);
-    assert_eq!(clicks + earlier + mara.take_clicks(), 33, "the second review");
+    assert_eq!(clicks + earlier + mara.take_clicks(), 34, "the second review");
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");
-    mara.sees("Up from Early-Stage · +0.9");
     mara.sees("are ready to share");
     assert_no_warnings();
 }
@@ -277,7 +275,7 @@ fn one_click_gives_the_findings_to_their_areas_and_one_email_tells_the_owners() 
     mara.give_names();
     mara.choose_areas(&BY_MAIL, &["Management", "IT", "HR", "Facilities", "Finance"]);
     mara.click_each(&["Email", "Add 5 people", "Ask 5 people"]);
-    mara.sees("The drafts are ready");
+    mara.wait("the drafts", |it| crate::shows(it, "Options"));
     let replies = write_replies(&mara, 2);
     mara.click("Close");
     mara.drop_file(replies.path());
@@ -304,7 +302,7 @@ fn one_click_gives_the_findings_to_their_areas_and_one_email_tells_the_owners() 
     let backup = plan.actions().find(|it| it.node == "technology.backup".parse().ok());
     assert_eq!(backup.unwrap().owner_name, "Omar");
 
-    mara.click_each(&["More", "Tell everyone…", "In the browser"]);
+    mara.click_each(&["More", "Tell everyone…", "Options", "In the browser"]);
     let email = mara.copy("Email to Omar");
     for action in plan.actions() {
         let day = muster_core::text::labels::format_day(action.due.unwrap());

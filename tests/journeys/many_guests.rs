@@ -16,7 +16,6 @@ use muster_system::local_time;
 use super::{User, assert_no_warnings, leader::asked_about_network};
 
 const LINK: &str = "https://forms.example.com/r/100001";
-const TICK: &str = "What I left blank is unchanged";
 
 /// The job title of each person, and the section that they should be sent to.
 const JOBS: [(&str, &str); 25] = [
@@ -29,24 +28,24 @@ const JOBS: [(&str, &str); 25] = [
     ("Controller", "Finance"),
     ("Recruiter", "HR"),
     ("System Administrator", "IT"),
-    ("Plant Manager", "Facilities"),
+    ("Plant Manager", "Operations"),
     ("Security Analyst", "Security"),
     ("Network Engineer", "IT"),
     ("Head of Purchasing", "Finance"),
     ("Office Manager", "Facilities"),
     ("Managing Director", "Management"),
-    ("Warehouse Manager", "Other"),
+    ("Network Marketing Lead", "Other"),
     ("Data Protection Officer", "Other"),
     ("Fleet Manager", "Other"),
     ("Head of Sales", "Other"),
     ("Legal Counsel", "Other"),
     ("Marketing Manager", "Other"),
-    ("Head of Logistics", "Other"),
+    ("Head of Logistics", "Operations"),
     ("Compliance Officer", "Other"),
     ("Team Lead", "Other"),
     ("Executive Assistant", "Other"),
 ];
-/// The warehouse manager, who answers every section.
+/// The one who answers every section.
 const GUESSER: usize = 15;
 /// Those who work in IT.
 const IN_IT: [&str; 3] = ["Omar Park", "Tom Berg", "Tom Said"];
@@ -107,9 +106,9 @@ fn prepare_form(mara: &mut User) -> Vec<Field> {
     };
     mara.paste(&JOBS.into_iter().enumerate().map(line).collect::<Vec<_>>().join("\n"));
     mara.give_names();
-    mara.sees("10 people need an area");
+    mara.sees("9 people need an area");
     mara.click_each(&["Choose Other for the rest", "Form"]);
-    mara.follow_blue(&["Add 25 people", "Ask 25 people"]);
+    mara.follow_blue(&["Add and ask"]);
     mara.sees("The form, not Muster, verifies who answered.");
     assert!(!mara.read().contains(&person(0).1), "no address comes before the form is saved");
     save_form(mara)
@@ -123,7 +122,7 @@ fn answer_own(mara: &mut User) {
 
 /// Sends the one mail to `n` people from webmail. Returns its addresses and its text.
 fn send(mara: &mut User, n: usize) -> (String, String) {
-    mara.click("In the browser");
+    mara.click_each(&["Options", "In the browser"]);
     let addresses = mara.copy("Copy the addresses for Bcc");
     assert_eq!(addresses.split(", ").count(), n);
     let text = mara.copy(&format!("Copy the text for {n} people"));
@@ -198,12 +197,10 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     let form = prepare_form(&mut mara);
     let sections: BTreeSet<_> =
         form[2..].iter().map(|it| it.title.rsplit_once(" (").unwrap().1).collect();
-    assert_eq!(sections.len(), 7, "{sections:?}");
-    assert!(form.iter().all(|it| !it.title.contains(TICK)));
+    assert_eq!(sections.len(), 8, "{sections:?}");
     assert_eq!(asked_about_network(&mara), IN_IT);
     mara.type_into("Link to the form", LINK);
     let (_, request) = send(&mut mara, 25);
-    assert!(!request.contains(TICK), "{request}");
     mara.sees("Asked · ");
 
     let mut mara = mara.return_after(7);
@@ -225,7 +222,7 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
         46
     );
     assert_eq!(mara.tier(), "Early-Stage");
-    // Dropping the file is a step too. A mail program saves two clicks.
+    // Dropping the file is a step too. A mail program saves four clicks.
     assert_eq!(mara.take_clicks() + 1, 21);
     mara.click_each(&["More details…", "Tell everyone…"]);
     let (_, thanks) = send(&mut mara, 25);
@@ -234,7 +231,7 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
         thanks.contains("highest: Early-Stage, ") && thanks.contains("needs attention first"),
         "{thanks}"
     );
-    assert_eq!(mara.take_clicks(), 6);
+    assert_eq!(mara.take_clicks(), 7);
     assert_no_warnings();
 
     review_again(mara.return_after(190), &file);
@@ -242,8 +239,7 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_eq!(super::user::warnings(), [awaited.to_owned()].into());
 }
 
-/// Most people report one change, and tick that the rest is unchanged. Sue Roth only ticks, Tom
-/// Roth doesn't, and Uma Roth never answers.
+/// The form asks again. Tom Roth answers only one question, and Uma Roth none.
 fn review_again(mut mara: User, file: &Path) {
     mara.sees("The next review is due");
     let before = levels_of_guests(&mara);
@@ -254,19 +250,12 @@ fn review_again(mut mara: User, file: &Path) {
     mara.sees("25 people get the link");
     mara.type_into("Link to the form", LINK);
     let (_, request) = send(&mut mara, 25);
-    assert!(request.contains("changes are enough") && request.contains(TICK), "{request}");
 
     let mut mara = mara.return_after(7);
     write_export(&form, 0..24, file, |index, field| {
         let mut own = form.iter().filter(|it| it.is_in(section_in(&request, index)));
-        if own.next().unwrap().title == field.title {
-            field.level(3).filter(|_| index != 22)
-        } else if own.next_back().unwrap().title == field.title {
-            assert!(field.title.starts_with(TICK));
-            (index != 23).then(|| field.choices[0].as_str())
-        } else {
-            None
-        }
+        let place = own.position(|it| it.title == field.title)?;
+        if place == 0 { field.level(3) } else { field.level(2).filter(|_| index != 23) }
     });
     let mut expected: BTreeMap<_, _> =
         before.iter().map(|(name, levels)| (name.clone(), levels.len())).collect();
@@ -275,7 +264,6 @@ fn review_again(mut mara: User, file: &Path) {
     mara.sees("Asked · 7 days ago");
     mara.drop_file(file);
     mara.sees("Responses to the form");
-    assert!(!mara.read().contains("Keep the rest"), "only Tom can say that the rest is unchanged");
     mara.follow_blue(&[&format!("Record {} answers", expected.values().sum::<usize>())]);
     mara.follow_blue(&["Start answering", "Finish"]);
     mara.click("End collecting");
@@ -287,9 +275,8 @@ fn review_again(mut mara: User, file: &Path) {
         after.iter().map(|(name, levels)| (name.clone(), levels.len())).collect::<BTreeMap<_, _>>(),
         expected
     );
-    assert_eq!(after["Sue Roth"], before["Sue Roth"]);
-    assert_eq!(after.values().flatten().filter(|it| *it == "level3").count(), 23);
-    assert_eq!(mara.take_clicks() + 1, 17);
+    assert_eq!(after.values().flatten().filter(|it| *it == "level3").count(), 24);
+    assert_eq!(mara.take_clicks() + 1, 18);
 }
 
 #[test]
@@ -298,7 +285,7 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
     let mut mara = User::start(home.path());
     let form = prepare_form(&mut mara);
     mara.type_into("Link to the form", LINK.trim_end_matches('1'));
-    mara.click("In the browser");
+    mara.click_each(&["Options", "In the browser"]);
     assert!(!mara.copy("Copy the text for 25 people").contains(LINK));
     mara.type_into("Link to the form", "1");
     let (_, request) = send(&mut mara, 25);
@@ -320,7 +307,7 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
         .unwrap();
     }
     mara.drop_file(mails.path());
-    mara.click_each(&["Reply from Tom Roth", "Mark Tom Roth as “Declined”", "Done"]);
+    mara.click_each(&["Mark Tom Roth as “Declined”", "Done"]);
     for text in ["Bounced · ", "“I would rather not take part.”", "“Back on Monday.”"] {
         mara.sees(text);
     }

@@ -58,7 +58,7 @@ fn forgotten_people_are_asked_after_collecting_has_ended() {
     mara.click("Email");
     mara.choose_areas(&BY_MAIL, &["Management", "IT", "HR", "Facilities", "Security"]);
     mara.click_each(&["Add 5 people", "Ask 6 people"]);
-    mara.sees("The drafts are ready");
+    mara.wait("the drafts", |it| crate::shows(it, "Options"));
     assert_eq!(super::leader::asked_about_network(&mara), ["Mara Okonjo", "Omar"]);
     let replies = write_replies(&mara, 2);
     mara.click("Close");

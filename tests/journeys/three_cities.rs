@@ -80,7 +80,7 @@ fn report_changes(team: &Team) {
     // Cleo uses the keyboard. A digit on a folded row changes nothing.
     let mut cleo = team.start("Cleo");
     cleo.click("Employee training");
-    cleo.sees("Level 4 includes 3");
+    cleo.sees("There is no training.");
     cleo.window.get_by_role_and_label(egui::Role::Button, "Speaking up").focus();
     cleo.window.run_ok();
     cleo.window.key_press(egui::Key::Num4);

@@ -56,13 +56,14 @@ fn write_emails(mara: &mut User) {
     for name in OWNERS {
         mara.type_into(&format!("Email address of {name}"), &format!("{name}@example.com"));
     }
-    mara.click("In the browser");
+    mara.click_each(&["Options", "In the browser"]);
 }
 
 /// Gives each suggested fix an owner, the date `due` and a cost, and signs. Returns the titles of
 /// the fixes.
 fn plan_the_fixes(mara: &mut User, due: Date) -> Vec<String> {
     mara.assess_alone(2);
+    mara.click("Plan");
     mara.sees("5 open");
     let fixes: Vec<_> = mara.plan().findings.into_iter().map(|it| it.finding.fix).collect();
     for (fix, owner) in fixes.iter().zip(OWNERS) {
@@ -102,7 +103,7 @@ fn the_board_sees_the_fixes_the_delay_and_the_overrun() {
     }
     mara.enter(&format!("Due: {}", fixes[2]), "in 6 weeks");
     mara.enter(&format!("Cost: {}", fixes[3]), "€4,000");
-    let changes = ["8 weeks late", "11 days overdue", "was €1,000", "€8,000"];
+    let changes = ["delayed 8 weeks", "11 days overdue", "was €1,000", "€8,000"];
     mara.sees("3 open · 2 fixed");
     board::assert_says(&mara.read(), &changes);
     assert_eq!(mara.blue_button().unwrap(), "Ask for status");
@@ -146,7 +147,7 @@ fn five_owners_reply_and_the_board_gets_a_true_page() {
     let counts = mara.plan().counts();
     assert_eq!((counts.done, counts.overdue, counts.not_yet_due), (3, 1, 3));
     let clicks = mara.take_clicks() - OWNERS.len();
-    assert!(clicks <= 10, "{clicks} clicks besides sending");
+    assert!(clicks <= 11, "{clicks} clicks besides sending");
     assert_no_warnings();
 }
 
@@ -213,6 +214,6 @@ fn home_asks_for_the_status_once_and_begins_with_the_most_overdue_action() {
     mara.sees("Agree an on-call rota");
     assert_eq!(mara.read().matches("Ask for status").count(), 1);
     mara.follow_home("Ask for status");
-    mara.click("In the browser");
+    mara.click_each(&["Options", "In the browser"]);
     mara.sees("Copy the text for Ida");
 }

@@ -61,9 +61,10 @@ fn states(row: &PlanFinding) -> Vec<String> {
 }
 
 #[test]
-fn the_tick_of_a_proposal_is_undone_on_result() {
+fn the_tick_of_a_proposal_is_undone() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = see_result(home.path());
+    mara.click("Plan");
     assert!(row(&mut mara).finding.is_proposed);
     assert_eq!(states(&click_and_undo(&mut mara, TICK)), ["Fixed"]);
 }
@@ -167,7 +168,7 @@ fn the_unfolded_row_keeps_texts_and_comments() {
         mara.enter(&format!("Comment: {FINDING}"), comment);
     }
     let mut mara = mara.return_after(1);
-    mara.click_each(&["Result", DETAILS]);
+    mara.click_each(&["Result", &format!("Finding: {FINDING}")]);
     mara.sees("Mara Okonjo: Who pays?");
     mara.sees("Mara Okonjo: The port does.");
     for (field, text) in texts {
@@ -180,8 +181,8 @@ fn a_ticked_finding_keeps_its_place_until_the_page_is_left() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
     mara.assess_alone(2);
-    for (page, fixed) in [("Plan", 1), ("Result", 2)] {
-        mara.click(page);
+    for fixed in [1, 2] {
+        mara.click_each(&["Result", "Plan"]);
         mara.sees(&format!("{} open", 6 - fixed));
         let findings = mara.plan().findings;
         let ticks: Vec<_> =
@@ -189,10 +190,10 @@ fn a_ticked_finding_keeps_its_place_until_the_page_is_left() {
         let is_in_order = |mara: &User| {
             ticks.iter().map(|it| mara.window.get_by_label(it).rect().top()).is_sorted()
         };
-        assert!(is_in_order(&mara), "{page}");
+        assert!(is_in_order(&mara), "{fixed}");
         mara.double_click(&ticks[0]);
         assert_eq!(mara.plan().count_findings(), format!("{} open · {fixed} fixed", 5 - fixed));
-        assert!(is_in_order(&mara), "{page}");
+        assert!(is_in_order(&mara), "{fixed}");
     }
 }
 

@@ -185,6 +185,35 @@ impl User {
         }
     }
 
+    /// Clicks the control at `index` among those called `name`.
+    pub(super) fn click_nth(&mut self, name: &str, index: usize) {
+        self.window.query_all_by_label(name).nth(index).unwrap().click_accesskit();
+        self.clicks += 1;
+        self.window.run_steps(3);
+    }
+
+    /// Turns the wheel over the page of replies until each has been in view.
+    pub(super) fn read_replies(&mut self) {
+        self.wait("the replies", |_| true);
+        for step in [-300.0, 300.0] {
+            for _ in 0..200 {
+                if !shows_text(&self.window, "Scroll to read") {
+                    return;
+                }
+                self.window.event(Event::PointerMoved(egui::pos2(500.0, 300.0)));
+                self.window.event(Event::MouseWheel {
+                    unit: egui::MouseWheelUnit::Point,
+                    delta: egui::vec2(0.0, step),
+                    phase: egui::TouchPhase::Move,
+                    source: egui::MouseWheelSource::Wheel,
+                    modifiers: Modifiers::NONE,
+                });
+                self.window.run_steps(2);
+            }
+        }
+        panic!("a reply stays unread: {}", self.read());
+    }
+
     /// Follows the blue button to the choice of owners, skips that, and signs.
     pub(super) fn finish_without_owners(&mut self) {
         self.follow_blue(&["Choose owners"]);
@@ -313,7 +342,7 @@ impl User {
     /// Turns the shared folder on in the question before the first invitation.
     pub(super) fn sync_through_folder(&mut self, folder: &Path) {
         self.choose_folder("Also through a shared folder", folder);
-        self.click("Continue");
+        self.sees(&folder.file_name().unwrap().to_string_lossy());
     }
 
     /// Follows the blue buttons of the recovery code, and returns the code on the printed page.

@@ -26,7 +26,7 @@ fn collect_replies(mara: &mut User) {
     mara.type_into("Address for requests to Ida", "m");
     mara.click("Save the address of Ida");
     mara.click("Ask 5 people");
-    mara.sees("The drafts are ready");
+    mara.wait("the drafts", |it| shows(it, "Options"));
     let outbox =
         muster_sync::node::workspace_folder(&mara.data_dir(), mara.workspace().id).join("requests");
     assert!(fs::read_to_string(outbox.join("Ida.eml")).unwrap().contains("Ida@example.com"));

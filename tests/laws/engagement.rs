@@ -139,7 +139,7 @@ fn day_of_retests(nora: &mut Consultant) {
     nora.assert_page(&[
         "In January: The depots",
         "January: 2.2 of 5",
-        "3 months late",
+        "delayed 3 months",
         ", retested",
         "30 hours",
     ]);
@@ -243,7 +243,7 @@ fn third_review(nora: &mut Consultant) {
             "September",
             "on 26 June, until 26 June 2029: Hiring is frozen",
             "£52,000 shelved",
-            "16 months late",
+            "delayed 16 months",
             "2 of 6",
         ],
     );
@@ -267,5 +267,5 @@ fn late_repair(nora: &mut Consultant) {
 fn assert_slip(nora: &Consultant, phrases: &[&str]) {
     let repair = nora.action(NETWORK);
     assert_eq!((repair.first_due, repair.first_cost), (Some(day("2027-05-31")), pounds(64_000)));
-    nora.assert_page(&[&["months late", "£91,000", "was £64,000"], phrases].concat());
+    nora.assert_page(&[&[" months", "£91,000", "was £64,000"], phrases].concat());
 }

@@ -198,7 +198,8 @@ impl Files {
         let counts = format!(": {done} done, {dropped} dropped, {} open.", overdue + later);
         let plan = if let Some((_, plan)) = self.report.split_once(&counts) {
             assert_eq!(plan.starts_with(&format!(" {overdue} overdue")), overdue > 0, "law 4");
-            assert_has(plan, &covered.total());
+            // Each row has its own overrun. The sum of first costs was never anyone's budget.
+            assert_has(plan, covered.total().split(", was ").next().unwrap());
             plan
         } else {
             // The counts open the steps of the roadmap, so they are missing only if it has none.

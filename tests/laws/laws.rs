@@ -7,14 +7,15 @@ use muster_base::{
     exact::Exact,
     ids::{MemberId, NodeId},
 };
-use muster_core::brief::{
-    Brief, DimensionRatings, EarlierSource, ObservationSource, Statement, Topic, Trend,
-    page::BoardSummary,
+use muster_core::{
+    brief::{Brief, DimensionRatings, EarlierSource, Statement, Topic, Trend, page::BoardSummary},
+    finding::ObservationSource,
 };
 use muster_model::{
     content::retrospect::{Cause, Causes},
     snapshot::Workspace,
 };
+use muster_report::brief_json::to_json;
 use muster_scoring::score::what_if;
 
 use crate::{
@@ -377,7 +378,7 @@ fn the_page_does_not_contradict_itself(now: &Round) {
         assert_eq!(it.rating.is_empty(), now.level(id).is_none(), "law 4: {it:?}");
         assert!(!(it.has_recovered && now.falls_short(id)), "law 4: {it:?}");
     }
-    let page = brief.to_json().to_string();
+    let page = to_json(brief).to_string();
     let tiers = ledger.framework.pack().ladders.iter().flat_map(|it| &it.rungs).map(|it| &it.text);
     for text in tiers.chain(ledger.framework.pack().barriers.iter().map(|it| &it.text)) {
         assert!(
@@ -551,7 +552,7 @@ fn no_deliverable_says_who_answered_what(
     now: &Round,
     before: Option<&Round>,
 ) {
-    let page = now.brief.to_json().to_string();
+    let page = to_json(&now.brief).to_string();
     assert!(
         !page.contains(RESPONDENT) && !page.contains(SECRET),
         "law 8: a name, or a respondent's words"

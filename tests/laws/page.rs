@@ -8,6 +8,7 @@ use muster_core::{
     text::day::format_near_day,
 };
 use muster_model::{content::finding::FindingState, snapshot::Workspace};
+use muster_report::brief_json::to_json;
 
 use crate::{
     ledger::{Covered, Finding, Ledger, Round, SECRET, gap_severity},
@@ -24,7 +25,7 @@ pub(crate) fn check_page(workspace: &Workspace, shown: &Round, covered: &Covered
     list::the_plan_remembers(&view, covered);
     list::the_plan_has_the_same_figures(&view, covered);
     let brief = Brief::new(workspace, review, today.day).unwrap();
-    let text = brief.to_json().to_string();
+    let text = to_json(&brief).to_string();
     assert!(!text.contains(RESPONDENT) && !text.contains(SECRET), "law 8: {text}");
     the_headline_has_a_verb_only_for_a_new_tier(&brief, shown);
     essentials_are_ticked_as_rated(&brief, shown, covered);

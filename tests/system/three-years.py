@@ -79,7 +79,7 @@ def the_first_review():
     ana.window("ask-ben-for-status", "request.txt")
     ana("action edit --due 2026-12-15", "Set up a night rota")
     books.actions["Set up a night rota"].due = "2026-12-15"
-    says(hand_out_update(ana, "First"), "15 Dec", "6 weeks late")
+    says(hand_out_update(ana, "First"), "15 Dec", "delayed 6 weeks")
 
 
 def the_consultant_tests():

@@ -151,7 +151,7 @@ closed() {
   [ "$code" = 0 ] || fail "the window closed with exit code $code"
 }
 
-echo "the demo opens two windows, in which each answers offline and both converge"
+echo "the demo opens two windows, with different tiers, which converge"
 mkdir -p "$work/demo"
 MUSTER_COUNT_FRAMES=1 "$muster" demo --dir "$work/demo" >"$work/said" 2>"$work/window" &
 window=$!
@@ -164,21 +164,14 @@ until_true 60 "the windows are drawn" settled
 result_of() { "$muster" --data-dir "$work/demo/$1" --offline result 2>/dev/null; }
 has_tier() { result_of "$1" | grep "^The security programme .* $2"; }
 fingerprint() { result_of "$1" | grep '^Fingerprint'; }
-has_changed() { [ "$(fingerprint "$1")" != "$at_start" ]; }
 all_agree() { for it in jonas priya tomasz; do [ "$(fingerprint "$it")" = "$(fingerprint mara)" ] || return 1; done; }
-at_start=$(fingerprint mara)
-for it in "$second" "$first"; do
-  xdotool windowfocus --sync "$it"
-  press 1
-done
 shot offline
-until_true 60 "Jonas's answer lowers his tier" has_tier jonas Early-Stage
-until_true 60 "Mara's answer is saved" has_changed mara
-has_tier mara Strategic >/dev/null || fail "an answer arrived although both are offline"
+has_tier mara Early-Stage >/dev/null || fail "Mara's check doesn't lower her tier"
+has_tier jonas Strategic >/dev/null || fail "a check arrived although both are offline"
 click 127 56
 click 767 56
 until_true 60 "all devices agree" all_agree
-has_tier mara Early-Stage >/dev/null || fail "Jonas's answer is missing from the shared result"
+has_tier jonas Early-Stage >/dev/null || fail "Mara's check is missing from the shared result"
 until_true 60 "the windows settle" settled
 shot together
 

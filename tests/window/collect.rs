@@ -277,7 +277,7 @@ fn in_a_read_only_workspace_the_page_stays_and_decisions_are_disabled() {
 }
 
 #[test]
-fn messages_list_the_history_and_changes_without_effect() {
+fn the_details_of_the_status_list_the_history_and_changes_without_effect() {
     let mut test_review = blind();
     Arc::make_mut(&mut test_review.workspace.events).push(HistoryLine {
         op: EnvelopeId::from_bytes([9; 32]),
@@ -291,7 +291,9 @@ fn messages_list_the_history_and_changes_without_effect() {
         reject_reason: Some(RejectReason::AlreadyRevealed),
     });
     let (mut window, _) = open_page(test_review.node_state());
-    press(&mut window, "Show messages");
+    window.state_mut().push_effect(Effect::Run(WindowCommand::SyncAndBackup));
+    window.run();
+    press(&mut window, "Details");
     assert!(shows(&window, "Mara Okafor ended collecting in “2026 H2”"));
     assert!(shows_text(&window, " · no effect: collecting has already ended"));
 }
@@ -335,10 +337,7 @@ fn answers_that_differ_from_the_submitted_ones_raise_an_alarm() {
 }
 
 #[test]
-fn verified_and_late_submissions_get_a_note_instead_of_an_alarm() {
-    let (window, _) = open_page(revealed_with_lane(|_| {}).node_state());
-    let checked = "The answers you sent are the ones counted.";
-    assert!(shows(&window, checked));
+fn late_submissions_get_a_note_instead_of_an_alarm() {
     let late = |it: &mut LaneView| {
         it.late.insert("leadership.ownership".parse().unwrap());
     };
@@ -416,9 +415,10 @@ fn a_reveal_by_another_member_shows_a_message_and_is_listed_under_messages() {
     window.run();
     let revealed = "Jonas Weber ended collecting in “2026 H2”";
     assert!(shows(&window, revealed), "a message appears immediately");
-    window.state_mut().push_effect(Effect::Run(WindowCommand::Messages));
+    window.state_mut().push_effect(Effect::Run(WindowCommand::SyncAndBackup));
     window.run();
-    assert!(window.query_all_by_label(revealed).count() > 1, "and it is listed");
+    press(&mut window, "Details");
+    assert!(window.query_all_by_label(revealed).count() > 1, "and the history has it");
 }
 
 #[test]

@@ -114,10 +114,10 @@ fn a_guests_answers_are_withdrawn_in_the_dialog_that_removes_them() {
 }
 
 #[test]
-fn an_owner_renames_a_workspace_on_home() {
+fn an_owner_renames_a_workspace_in_its_menu() {
     let (mut window, fake_node) = open_on(Screen::Home, test_review().node_state());
-    press(&mut window, "More about Northwind Hospitals");
-    press(&mut window, "Rename Northwind Hospitals");
+    press(&mut window, "Organisation menu");
+    press(&mut window, "Rename organisation");
     replace_text(&mut window, "Name", "Northwind Clinics");
     press_key(&mut window, egui::Key::Enter);
     assert!(fake_node.requested()[0].contains("Northwind Clinics"), "{:?}", fake_node.requested());

@@ -211,7 +211,7 @@ fn half_a_laptop_screen_says_in_words_whether_the_devices_of_the_demo_agree() {
 }
 
 #[test]
-fn the_demo_opens_offline_at_a_question_and_invites_the_experiment() {
+fn the_demo_opens_offline_on_the_result() {
     let test = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3);
     let state = online(test, |sync| sync.mode = NetworkMode::Off);
     let workspace = *state.workspaces.keys().next().unwrap();
@@ -219,10 +219,8 @@ fn the_demo_opens_offline_at_a_question_and_invites_the_experiment() {
     window.state_mut().state_mut().demo = Some(muster_demo::DemoWindow::Colleague);
     window.state_mut().state_mut().open(workspace);
     window.run();
-    assert_eq!(window.state().state().screen, Screen::Answer);
-    assert!(shows_text(&window, "is offline. Change an answer in each window."));
-    press(&mut window, "Go online");
     assert_eq!(window.state().state().screen, Screen::Result);
+    assert!(shows_text(&window, "is offline. Go online in both windows"));
 }
 
 #[test]

@@ -97,7 +97,6 @@ fn only_disagreements_that_matter_are_on_the_agenda() {
             && shows(&window, "1 to 3")
             && shows_text(&window, ": among the weakest")
     );
-    assert!(shows_text(&window, "1 other difference needs no discussion"));
     press(&mut window, DETAILS);
     assert!(shows_text(&window, "n = 4, median 3 · From 1 to 3"));
 }

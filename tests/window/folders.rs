@@ -8,10 +8,7 @@ use std::{
 };
 
 use egui::{Key, Modifiers};
-use egui_kittest::{
-    Harness,
-    kittest::{NodeT as _, Queryable as _},
-};
+use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_base::time::Timestamp;
 use muster_core::{
     navigation::screen::Screen,
@@ -125,11 +122,9 @@ fn begin_with_folder(home: &Path, role: &str) -> (Harness<'static, App>, PathBuf
     enter_person(&mut window, "Ben", "");
     press(&mut window, "Role");
     press(&mut window, role);
-    press(&mut window, "Add 1 person");
     choose_folder(&mut window, "Also through a shared folder", &shared);
     wait_for(&mut window, "Security review");
-    wait_until(&mut window, |it| !it.get_by_label("Continue").accesskit_node().is_disabled());
-    press_anywhere(&mut window, "Continue");
+    press_anywhere(&mut window, "Add 1 person");
     wait_for(&mut window, "The invitation is ready");
     (window, shared)
 }
@@ -221,13 +216,8 @@ fn the_first_invitation_asks_how_to_sync_and_suggests_the_public_relays() {
     ] {
         let (mut window, fake_node) = open_on(Screen::Collect, team(|it| it.peers.clear()));
         enter_people(&mut window, "Ben");
-        press(&mut window, "Add 1 person");
-        press(&mut window, "Cancel");
-        let list = window.get_by_label("Name 1").value();
-        assert_eq!(list.as_deref(), Some("Ben"), "the list is kept");
-        press(&mut window, "Add 1 person");
         assert_eq!(fake_node.requested(), NO_REQUESTS);
-        for name in clicks.iter().chain(&["Continue"]) {
+        for name in clicks.iter().chain(&["Add 1 person"]) {
             press_anywhere(&mut window, name);
         }
         let requested = fake_node.requested();

@@ -60,13 +60,14 @@ fn people_without_muster_are_added_from_a_list_and_asked_in_their_way() {
     wait_for(&mut window, "Ask 2 people");
     window.state_mut().state_mut().data_dir = Some(data_folder.path().to_owned());
     press(&mut window, "Ask 2 people");
-    wait_for(&mut window, "The drafts are ready");
     let folder = window.state().state().workspace_folder().unwrap();
+    wait_until(&mut window, |_| folder.join("requests/Omar Said.eml").exists());
     let outgoing = fs::read_to_string(folder.join("requests/Ida Berg.eml")).unwrap();
     assert!(
         outgoing.contains("<ida@example.com>") && outgoing.contains("Ida Berg.xlsx"),
         "{outgoing}"
     );
+    press(&mut window, "Options");
     press(&mut window, "In the browser");
     press(&mut window, "Copy the text for Ida Berg");
     press(&mut window, "Close");
@@ -129,6 +130,7 @@ fn outgoing_mails_are_written_for_all_who_have_not_answered_and_a_reply_is_recog
     press(&mut window, "Options");
     press(&mut window, "Edit the text");
     type_into(&mut window, "Introduction", " The board meets in May.");
+    press(&mut window, "Options");
     press(&mut window, "In the browser");
     press(&mut window, "Copy the text for Jonas Weber");
     wait_for(&mut window, "Open again: Jonas Weber");
@@ -138,7 +140,7 @@ fn outgoing_mails_are_written_for_all_who_have_not_answered_and_a_reply_is_recog
     press(&mut window, "I have sent this email");
     press(&mut window, "More");
     press(&mut window, "Remind 3 people");
-    wait_for(&mut window, "The drafts are ready");
+    wait_until(&mut window, |_| folder.join("requests/Li Na.eml").exists());
     let reminder =
         fs::read_to_string(folder.join("requests/Li Na.eml")).unwrap().replace("=\r\n", "");
     assert!(reminder.contains("The board meets in May."), "{reminder}");
@@ -151,7 +153,7 @@ fn outgoing_mails_are_written_for_all_who_have_not_answered_and_a_reply_is_recog
     let reply = data_folder.path().join("reply.eml");
     fs::write(&reply, format!("From: jonas@example.com\nSubject: Re: {code}\n\nS1 3\n")).unwrap();
     drop_file(&mut window, &reply);
-    wait_for(&mut window, "Reply from Jonas Weber");
+    wait_for(&mut window, "Record 1 answer");
     assert!(shows(&window, "jonas@example.com"));
 }
 
@@ -165,7 +167,7 @@ fn dropped_replies_are_shown_before_they_are_recorded() {
     wait_for(&mut window, "It has no reference code, so anyone could have written it");
     assert!(!shows(&window, "Record 1 answer"), "the name of the file proves nothing");
     give_to_jonas(&mut window, "Jonas Weber.txt");
-    wait_for(&mut window, "Reply from Jonas Weber");
+    wait_for(&mut window, "Record 1 answer");
     assert!(shows(&window, "2 or 3") && shows(&window, "The unclear line can wait."));
     assert_eq!(fake_node.requested().len(), 0, "the preview records nothing");
     press(&mut window, "Record 1 answer");
@@ -202,7 +204,6 @@ fn several_replies_and_their_submission_are_one_changeset_even_without_the_open_
     drop_file(&mut window, folder.path());
     for name in names {
         wait_for(&mut window, "2 replies");
-        press(&mut window, &format!("Reply from {name}"));
         give_to_jonas(&mut window, name);
     }
     press(&mut window, &format!("Record {} answers", scored.len()));
@@ -256,20 +257,20 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_says_so() {
 }
 
 #[test]
-fn a_reply_with_only_words_stays_on_the_page_until_it_was_in_view() {
+fn a_reply_without_a_sender_stays_on_the_page_while_the_others_are_recorded() {
     let folder = tempfile::tempdir().unwrap();
     let (mut window, fake_node) = open_on(Screen::Collect, with_guest(Secrecy::Blind).node_state());
-    for (name, text) in [("words.txt", "2 on both\n"), ("answer.txt", "S1 3\n")] {
+    for (name, text) in [("unsigned.txt", "S2 2, on both sites\n"), ("answer.txt", "S1 3\n")] {
         fs::write(folder.path().join(name), text).unwrap();
     }
     drop_file(&mut window, folder.path());
     wait_for(&mut window, "2 replies");
-    press(&mut window, "Reply from answer.txt");
     give_to_jonas(&mut window, "answer.txt");
     press(&mut window, "Record 1 answer");
     let saved = Committed { envelopes: Vec::new(), recovery_code: None };
     reply::<Save>(&mut window, &fake_node, Ok(saved));
-    wait_for(&mut window, "2 on both");
+    wait_for(&mut window, "1 reply");
+    assert!(shows_text(&window, "on both sites"));
     assert!(!shows_text(&window, "answer.txt"));
 }
 

@@ -32,7 +32,7 @@ fn every_workspace_is_listed_with_its_state() {
 }
 
 #[test]
-fn home_counts_findings_and_late_actions_as_plan_does() {
+fn home_counts_late_actions_as_plan_does() {
     let (mut window, _) = open(super::plan::test_review().node_state());
     super::open_workspace_on(&mut window, Screen::Plan);
     assert!(super::shows_text(&window, "5 open · next review"));
@@ -41,7 +41,7 @@ fn home_counts_findings_and_late_actions_as_plan_does() {
         assert_eq!(entry.accesskit_node().description().as_deref(), Some("1 overdue"));
     }
     go_to(&mut window, Screen::Home);
-    assert!(shows(&window, "5 open"));
+    assert!(!shows(&window, "Organisations and sites"), "an only site needs no table");
 }
 
 #[test]
@@ -125,8 +125,8 @@ fn home_fits_a_narrow_window() {
 #[test]
 fn removing_a_workspace_first_shows_what_would_be_lost() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
-    press(&mut window, "More about City Library");
-    press(&mut window, "Remove City Library from this device");
+    super::open_workspace(&mut window, 3);
+    super::begin_removing(&mut window);
     assert!(super::shows_text(&window, "This is the only copy that is known to open."));
     press_key(&mut window, egui::Key::Tab);
     assert!(
@@ -135,8 +135,8 @@ fn removing_a_workspace_first_shows_what_would_be_lost() {
     );
     press(&mut window, "Cancel");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
-    press(&mut window, "More about City Library");
-    press(&mut window, "Remove City Library from this device");
+    super::open_workspace(&mut window, 3);
+    super::begin_removing(&mut window);
     press(&mut window, "Remove");
     let id = fake_node::workspace_id(3);
     assert_eq!(fake_node.requested(), [format!("RemoveWorkspace {{ workspace: {id:?} }}")]);
@@ -145,8 +145,8 @@ fn removing_a_workspace_first_shows_what_would_be_lost() {
 #[test]
 fn the_only_owner_cannot_remove_a_workspace_that_others_are_in() {
     let (mut window, _) = open(fake_node::several_workspaces());
-    super::press_anywhere(&mut window, "More about Harbour Logistics");
-    super::press_anywhere(&mut window, "Remove Harbour Logistics from this device");
+    super::open_workspace(&mut window, 2);
+    super::begin_removing(&mut window);
     let reason = "No owner would be left, and only the recovery code would help: make another member an owner first";
     assert!(shows(&window, reason));
     assert!(window.get_by_label("Remove").accesskit_node().is_disabled());
@@ -170,9 +170,7 @@ fn a_window_of_the_demo_goes_offline_and_back_to_this_computer_only() {
 #[test]
 fn the_example_can_be_removed_without_a_loss() {
     let (mut window, _) = open(fake_node::example_state(NetworkMode::Off));
-    go_to(&mut window, Screen::Home);
-    press(&mut window, "More about Example: Saltmere Ferries");
-    press(&mut window, "Remove Example: Saltmere Ferries from this device");
+    super::begin_removing(&mut window);
     assert!(shows(&window, "This is the example. It contains none of your data."));
 }
 
@@ -217,7 +215,11 @@ fn a_respondents_answers_are_due_until_they_are_sent_whatever_the_due_date() {
 #[test]
 fn findings_are_counted_without_a_rating() {
     let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
-    let (mut window, _) = open(review.answer(MARA, "leadership.ownership", level(1)).node_state());
+    let mut state = fake_node::several_workspaces();
+    state
+        .workspaces
+        .extend(review.answer(MARA, "leadership.ownership", level(1)).node_state().workspaces);
+    let (mut window, _) = open(state);
     go_to(&mut window, Screen::Home);
     assert!(shows(&window, "Not rated yet"));
     assert!(shows(&window, "1 open"));

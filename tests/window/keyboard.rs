@@ -130,7 +130,7 @@ fn undo_says_whose_answer_it_takes_back() {
     fake_node.set_node_state(saved.node_state());
     report_all_saved(&fake_node);
     window.run_steps(2);
-    send_in_one_frame(&mut window, chord(Modifiers::CTRL | Modifiers::COMMAND, Key::Z));
+    super::press_shortcut(&mut window, Modifiers::COMMAND, Key::Z);
     let message = window.state().state().toasts.all().next().map(|it| it.headline.clone());
     assert_eq!(message.as_deref(), Some("L1 (Jonas Weber): back to no answer"));
 }

@@ -127,6 +127,13 @@ fn open_workspace(window: &mut Harness<'_, App>, number: u8) {
     window.run();
 }
 
+/// Opens the dialog that removes the workspace shown from this device.
+fn begin_removing(window: &mut Harness<'_, App>) {
+    press(window, "Organisation menu");
+    window.query_all_by_label("Remove from this device").next_back().unwrap().click_accesskit();
+    window.run();
+}
+
 /// Opens the first workspace of the fake node on `screen`.
 fn open_workspace_on(window: &mut Harness<'_, App>, screen: Screen) {
     window.state_mut().state_mut().open(fake_node::workspace_id(1));

@@ -244,8 +244,7 @@ fn a_cell_saves_only_its_own_field_however_it_is_left() {
 #[test]
 fn a_wrong_amount_or_day_stays_in_its_cell_with_the_reason() {
     let (mut window, fake_node) = open_page(test_review().node_state());
-    for (screen, key) in [(Screen::Plan, egui::Key::Enter), (Screen::Result, egui::Key::Tab)] {
-        go_to(&mut window, screen);
+    for key in [egui::Key::Enter, egui::Key::Tab] {
         for (cell, text, reason) in [
             ("Cost", "€3.000", "is ambiguous"),
             ("Cost", "a lot", "an amount such as"),
@@ -255,7 +254,7 @@ fn a_wrong_amount_or_day_stays_in_its_cell_with_the_reason() {
             let name = format!("{cell}: Name an owner");
             edit_cell(&mut window, &name, text, key);
             go_to(&mut window, Screen::Collect);
-            go_to(&mut window, screen);
+            go_to(&mut window, Screen::Plan);
             assert!(shows_text(&window, reason), "{text}");
             assert_eq!(field_value(&window, &name), text);
             window.get_by_label(&name).focus();
@@ -395,21 +394,14 @@ fn a_typed_name_finds_its_owner_by_the_whole_name_before_a_word_of_it() {
 
 #[test]
 fn ticking_a_finding_completes_only_its_own_action_in_the_same_change() {
-    for screen in [Screen::Plan, Screen::Result] {
-        let mut test_review = test_review().open_finding("leadership.ownership");
-        let link = AddressedFinding { id: node_id("leadership.ownership"), aim: None };
-        add_action(
-            &mut test_review,
-            4,
-            &[title("Sign the mandate"), ActionEntry::Finding(Some(link))],
-        );
-        let (mut window, fake_node) = open_page(test_review.node_state());
-        go_to(&mut window, screen);
-        assert!(!shows(&window, "Done: Sign the mandate"), "the row has one tick");
-        press_anywhere(&mut window, "Fixed: Accountab");
-        let [change] = changes(&fake_node).try_into().unwrap();
-        assert!(change.contains("Fixed") && change.matches("Done(").count() == 1, "{change}");
-    }
+    let mut test_review = test_review().open_finding("leadership.ownership");
+    let link = AddressedFinding { id: node_id("leadership.ownership"), aim: None };
+    add_action(&mut test_review, 4, &[title("Sign the mandate"), ActionEntry::Finding(Some(link))]);
+    let (mut window, fake_node) = open_page(test_review.node_state());
+    assert!(!shows(&window, "Done: Sign the mandate"), "the row has one tick");
+    press_anywhere(&mut window, "Fixed: Accountab");
+    let [change] = changes(&fake_node).try_into().unwrap();
+    assert!(change.contains("Fixed") && change.matches("Done(").count() == 1, "{change}");
 }
 
 #[test]
@@ -485,26 +477,23 @@ fn an_action_is_written_with_the_keyboard_alone() {
 
 #[test]
 fn a_row_is_edited_unfolded_and_ticked_with_the_keyboard_alone() {
-    for screen in [Screen::Plan, Screen::Result] {
-        let (mut window, fake_node) = open_page_sized(test_review().node_state(), NARROW);
-        go_to(&mut window, screen);
-        tab_to(&mut window, "Fixed: Incident response plan");
-        press_key(&mut window, egui::Key::Space);
-        tab_to(&mut window, "Finding: Incident response plan");
-        let typed = ["No plan", "Write one", "Marit", "1 June 2099", "€500"];
-        for text in typed {
-            window.event(egui::Event::Text(text.to_owned()));
-            window.run();
-            press_key(&mut window, egui::Key::Tab);
-        }
-        press_key(&mut window, egui::Key::Enter);
-        assert!(shows(&window, "Accept the risk"));
-        let changes = changes(&fake_node);
-        let expected = ["Fixed", "No plan", "Write one", "Marit", "2099-06-01", "cents: 50000"];
-        assert_eq!(changes.len(), expected.len(), "{changes:#?}");
-        for (change, part) in changes.iter().zip(expected) {
-            assert!(change.contains(part), "{part}: {change}");
-        }
+    let (mut window, fake_node) = open_page_sized(test_review().node_state(), NARROW);
+    tab_to(&mut window, "Fixed: Incident response plan");
+    press_key(&mut window, egui::Key::Space);
+    tab_to(&mut window, "Finding: Incident response plan");
+    let typed = ["No plan", "Write one", "Marit", "1 June 2099", "€500"];
+    for text in typed {
+        window.event(egui::Event::Text(text.to_owned()));
+        window.run();
+        press_key(&mut window, egui::Key::Tab);
+    }
+    press_key(&mut window, egui::Key::Enter);
+    assert!(shows(&window, "Accept the risk"));
+    let changes = changes(&fake_node);
+    let expected = ["Fixed", "No plan", "Write one", "Marit", "2099-06-01", "cents: 50000"];
+    assert_eq!(changes.len(), expected.len(), "{changes:#?}");
+    for (change, part) in changes.iter().zip(expected) {
+        assert!(change.contains(part), "{part}: {change}");
     }
 }
 
@@ -615,16 +604,13 @@ fn a_disagreement_becomes_an_action() {
 fn the_rows_and_their_details_fit_a_small_window() {
     for size in SMALL_SIZES.into_iter().chain([NARROW]) {
         let (mut window, _) = open_page_sized(test_review().node_state(), size);
-        for screen in [Screen::Plan, Screen::Result] {
-            go_to(&mut window, screen);
-            for row in ["Name an owner", "Incident response plan"] {
-                open_details(&mut window, row);
-                assert_fits(&window);
-            }
-            press_anywhere(&mut window, "Accept the risk");
+        for row in ["Name an owner", "Incident response plan"] {
+            open_details(&mut window, row);
             assert_fits(&window);
-            press(&mut window, "Cancel");
         }
+        press_anywhere(&mut window, "Accept the risk");
+        assert_fits(&window);
+        press(&mut window, "Cancel");
     }
 }
 

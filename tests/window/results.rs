@@ -217,10 +217,10 @@ fn a_summary_is_saved_however_it_is_left_and_survives_a_failed_save() {
 }
 
 #[test]
-fn a_proposed_finding_is_deleted_in_its_row() {
+fn a_finding_on_result_leads_to_its_row_on_plan_where_it_is_deleted() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
     let (mut window, fake_node) = open_on(Screen::Result, test_review.node_state());
-    for button in ["Details of “", "More for ", "Delete the finding"] {
+    for button in ["Finding: ", "More for ", "Delete the finding"] {
         window.query_all_by_label_contains(button).next().unwrap().click_accesskit();
         window.run();
     }
@@ -273,7 +273,7 @@ fn finish_offers_to_tick_a_finding_whose_rating_has_recovered() {
 #[test]
 fn actions_without_an_open_finding_have_a_heading() {
     let review = super::plan::test_review().answer_all(3);
-    let window = open_page(review.open_finding("technology.backup").node_state());
+    let (window, _) = open_on(Screen::Plan, review.open_finding("technology.backup").node_state());
     assert_eq!(window.query_all_by_label("Other actions").count(), 1);
 }
 

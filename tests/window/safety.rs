@@ -215,9 +215,7 @@ fn removing_the_only_copy_that_opens_offers_the_code_first() {
             ..super::folders::shared_folder()
         });
     }));
-    go_to(&mut window, Screen::Home);
-    press_anywhere(&mut window, "More about Harbour");
-    press_anywhere(&mut window, "Remove Harbour from this device");
+    super::begin_removing(&mut window);
     assert!(shows_text(&window, "This is the only copy that is known to open"));
     assert!(shows_text(&window, "no backup would ever open again"));
     press(&mut window, "Show the code");

@@ -366,12 +366,12 @@ fn undo_does_nothing_behind_a_dialog() {
     let node_state = blind_review().answer(MARA, "leadership.ownership", level(3)).node_state();
     fake_node.set_node_state(node_state);
     window.run_steps(2);
-    press(&mut window, "Show messages");
+    press(&mut window, "Show help and shortcuts");
     let undo = || chord(Modifiers::CTRL | Modifiers::COMMAND, Key::Z);
     send_in_one_frame(&mut window, undo());
     assert_eq!(fake_node.requested().len(), 1, "{:?}", fake_node.requested());
     press(&mut window, "Close");
-    send_in_one_frame(&mut window, undo());
+    press_shortcut(&mut window, Modifiers::COMMAND, Key::Z);
     assert_eq!(fake_node.requested().len(), 2);
     let message = window.state().state().toasts.all().next().map(|it| it.headline.clone());
     assert_eq!(message.as_deref(), Some("L1: back to no answer"));
@@ -444,7 +444,7 @@ fn no_key_of_a_page_acts_behind_a_menu_or_a_dialog() {
     press_key(&mut window, Key::Escape);
     assert!(shows(&window, "Choose the level that the group agrees on"));
     press(&mut window, "All questions");
-    press(&mut window, "Show messages");
+    press(&mut window, "Show help and shortcuts");
     send_in_one_frame(&mut window, keys("3lhf"));
     press(&mut window, "Close");
     press(&mut window, "To decide: 1");

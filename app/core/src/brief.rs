@@ -8,16 +8,13 @@
 
 mod calculation;
 mod change;
-mod checks;
 mod context;
 mod dimension;
 mod examination;
 mod explanation;
 mod findings;
 mod firmness;
-mod fix_title;
 mod headline;
-mod json;
 mod ladder;
 mod overall;
 pub mod page;
@@ -25,10 +22,8 @@ mod rating;
 mod recalculation;
 mod remarks;
 mod scores;
-pub mod source_numbers;
 mod statement;
 mod subject;
-mod wording;
 
 use std::{
     borrow::Cow,
@@ -39,18 +34,14 @@ use std::{
 use muster_base::{ids::NodeId, time::Date};
 use muster_model::{
     content::retrospect::Retrospect,
-    snapshot::{Review, Workspace, basis::QuestionCounts, visible::Seal},
+    snapshot::{Review, Workspace, visible::Seal},
 };
-use muster_scoring::{
-    framework::{Framework, RulePlace},
-    score::{ReviewOutcome, ScoringInputs},
-};
+use muster_scoring::framework::RulePlace;
 
 use self::page::BoardSummary;
 pub use self::{
     calculation::{Calculation, Figure, RungRules, TierCondition, TierRules, holds_label},
     change::{MovedSubject, TrendPoint, cause_label},
-    checks::{BriefCheck, cited_checks, listed_checks, method_label},
     context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
     dimension::{
         DimensionRatings, PublishedFigures, QuestionRating, Spread, finding_about,
@@ -59,18 +50,19 @@ pub use self::{
     examination::{Essential, describe_check_reason, describe_standing_judgement},
     explanation::{ChecklistItem, Explanation, Step, UnratedQuestion, missing_ratings},
     findings::{GapAdvice, Strength, describe_done_actions},
-    fix_title::suggest_fix,
     headline::{describe_headline, preview_headline},
     overall::OverallScore,
     rating::{ShortRating, settled_tier},
     recalculation::{describe_recalculation, list_differences},
-    remarks::Topic,
+    remarks::{Topic, describe_withdrawn_comparison},
     scores::{ScoreRow, ScoreTable},
     statement::{EarlierSource, Statement, Trend, to_lines},
-    wording::{BriefFinding, ObservationSource},
 };
-pub(crate) use self::{explanation::name_some, scores::format_score, wording::describe_findings};
-use crate::plan::PlanView;
+pub(crate) use self::{explanation::name_some, scores::format_score};
+use crate::{
+    finding::{BriefCheck, BriefFinding, levels::ScoredReview},
+    plan::PlanView,
+};
 
 /// A result in the order in which it is read. Texts and lists are empty where there is nothing to
 /// say.
@@ -122,28 +114,6 @@ pub struct Brief {
     pub plan: Arc<PlanView>,
     /// What follows from the ratings and the plan together.
     pub page: BoardSummary,
-}
-
-/// A review with its result.
-#[derive(Clone, Copy)]
-struct ScoredReview<'a> {
-    review: &'a Review,
-    framework: &'a Framework,
-    inputs: &'a ScoringInputs,
-    outcome: &'a ReviewOutcome,
-}
-
-impl<'a> ScoredReview<'a> {
-    fn new(workspace: &'a Workspace, review: &'a Review) -> Option<Self> {
-        let framework = workspace.framework_of(review)?;
-        let inputs = review.inputs.as_deref()?;
-        let outcome = review.result.as_deref()?;
-        Some(Self { review, framework, inputs, outcome })
-    }
-
-    fn counts(self) -> QuestionCounts {
-        QuestionCounts::new(self.framework, self.outcome)
-    }
 }
 
 /// Everything that a brief is made from.

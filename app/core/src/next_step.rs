@@ -38,7 +38,7 @@ use muster_sync::node::state::SyncedWorkspace;
 use muster_system::{background::BackgroundState, local_time};
 
 use crate::{
-    brief::{BriefFinding, UnratedQuestion, missing_ratings},
+    brief::{UnratedQuestion, missing_ratings},
     collect::{
         contact::ContactStatus,
         delivery::{self, EmailOffer},
@@ -46,6 +46,7 @@ use crate::{
         participation,
     },
     discuss::discussion,
+    finding::BriefFinding,
     navigation::{self, UserPart, screen::Screen},
     people::waiting::{WaitingSubject, next_latecomer, waiting_items},
     plan::{

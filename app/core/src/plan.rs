@@ -44,7 +44,7 @@ pub use self::{
     routines::{FigureText, PlanRoutine, RoutineRun, RoutineTest},
 };
 use crate::{
-    brief::describe_findings,
+    finding::describe_findings,
     text::{
         day::{format_near_day, format_span},
         i18n::tr,

@@ -138,6 +138,22 @@ pub(super) async fn edit_finding_offline(
     Ok(())
 }
 
+/// Records a failed test on the facilitator's device alone, which lowers its tier.
+///
+/// # Errors
+///
+/// [`DemoError::Command`] if the device doesn't start, or refuses the check.
+pub async fn fail_test_offline(dir: &Path, workspace: WorkspaceId) -> Result<(), DemoError> {
+    let device = DemoDevice::start(dir, MARA, DemoNetwork::Off).await?;
+    let (question, level) = (find_node("processes.incident-response")?, find_node("level1")?);
+    let seen = "In this morning's drill, no one on the piers could find the plan.".to_owned();
+    let review = device.review(workspace)?.id;
+    let check = RecordCheck::new(review, question, level, seen, clock::now().date());
+    device.commit(workspace, check).await?;
+    device.stop().await;
+    Ok(())
+}
+
 async fn record_agreed_answers(
     facilitator: &DemoDevice,
     workspace: WorkspaceId,

@@ -19,8 +19,6 @@ pub(super) struct DemoPerson {
     /// Ids of the assigned dimensions.
     pub dimensions: &'static [&'static str],
     pub answers: &'static [DemoAnswer],
-    /// Id of the question at which their window opens.
-    pub first_question: &'static str,
 }
 
 /// One answer.
@@ -104,7 +102,6 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "mara",
         dimensions: &["leadership", "measurement"],
         answers: MARA_ANSWERS,
-        first_question: "leadership.budget",
     },
     DemoPerson {
         name: "Jonas Weber",
@@ -113,7 +110,6 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "jonas",
         dimensions: &["technology", "processes"],
         answers: JONAS_ANSWERS,
-        first_question: "technology.updates",
     },
     DemoPerson {
         name: "Priya Nair",
@@ -122,7 +118,6 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "priya",
         dimensions: &["staffing", "leadership"],
         answers: PRIYA_ANSWERS,
-        first_question: "staffing.roles",
     },
     DemoPerson {
         name: "Tomasz Lis",
@@ -131,7 +126,6 @@ pub(super) const PEOPLE: [DemoPerson; 4] = [
         folder: "tomasz",
         dimensions: &["processes", "measurement"],
         answers: TOMASZ_ANSWERS,
-        first_question: "processes.exercises",
     },
 ];
 

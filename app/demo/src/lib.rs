@@ -17,7 +17,7 @@ mod team;
 
 use std::path::{Path, PathBuf};
 
-use muster_base::ids::{EnvelopeId, NodeId, WorkspaceId};
+use muster_base::ids::{EnvelopeId, WorkspaceId};
 use muster_core::{
     text::{
         advice::{self, Advice},
@@ -29,6 +29,7 @@ use muster_sync::node::{NodeHandle, command::CommandError};
 
 pub use self::{
     colleagues::{Colleagues, DemoWindow},
+    conclusions::fail_test_offline,
     play::{DemoResult, DeviceResult},
 };
 
@@ -84,12 +85,6 @@ pub fn has_display() -> bool {
 /// Returns the data directory of the facilitator's device, for an example in `dir`.
 pub fn first_data_dir(dir: &Path) -> PathBuf {
     dir.join(content::MARA.folder)
-}
-
-/// Returns the question at which the window of the person called `name` opens.
-pub fn first_question(name: &str) -> Option<NodeId> {
-    let person = content::PEOPLE.iter().find(|it| it.name == name)?;
-    person.first_question.parse().ok()
 }
 
 /// Runs the example in `dir`, which must be empty or missing, and reports each step.

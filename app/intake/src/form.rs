@@ -1,7 +1,7 @@
 //! The questions of a review as a file from which the company's form tool makes one form for all
 //! guests.
 //!
-//! A form has one section for each set of questions, and repeats those that sections share. Each
+//! A form has one section for each set of questions, the shortest first, and repeats those that sections share. Each
 //! title begins with the question's reference, by which the import finds it in the form's export.
 
 mod google;
@@ -10,7 +10,10 @@ mod microsoft;
 
 use std::{path::PathBuf, sync::Arc};
 
-use muster_base::ids::{EnvelopeId, MemberId, NodeId};
+use muster_base::{
+    ids::{EnvelopeId, MemberId, NodeId},
+    names::spoken_name,
+};
 use muster_core::{
     people::assignment,
     text::{
@@ -37,10 +40,7 @@ use muster_sync::{
 };
 use muster_system::output_files::Overwrite;
 
-use crate::ask::{
-    self, Ask, RequestFile, RequestsWritten, outbox::OutgoingFile, question_text,
-    request::spoken_name,
-};
+use crate::ask::{self, Ask, RequestFile, RequestsWritten, outbox::OutgoingFile, question_text};
 
 /// Returns the name of `tool`.
 pub fn tool_name(tool: FormTool) -> &'static str {
@@ -89,16 +89,6 @@ pub fn uses_form(book: &RequestBook, member: &Member) -> bool {
     member.guest && member.removed.is_none() && book.route(member.id) == Some(AnswerRoute::WebPage)
 }
 
-/// Returns whether the form of `review` lets people say that what they left blank is as last time.
-pub(crate) fn has_tick(workspace: &Workspace, review: &Review) -> bool {
-    workspace.review_before(review).is_some()
-}
-
-/// Tells the respondents of a later form that changes are enough.
-pub(crate) fn describe_tick() -> String {
-    tr!("ask-form-changes", tick = tr!("ask-form-unchanged"))
-}
-
 /// Returns the reason why respondents can't use `link`, if there is an evident one.
 pub(crate) fn find_link_problem(link: &str) -> Option<&'static str> {
     let link = link.trim().to_lowercase();
@@ -122,8 +112,6 @@ struct FormContent {
     description: String,
     /// The title and the questions of each section.
     sections: Vec<(String, Vec<FormQuestion>)>,
-    /// Title of the tick that ends each section of a later form.
-    tick: Option<&'static str>,
 }
 
 impl FormContent {
@@ -201,7 +189,6 @@ impl WriteForm {
     /// Returns the form. It keeps its link if it is the same as before.
     fn to_outline(&self, framework: &Framework) -> FormOutline {
         let mut parts: Vec<FormPart> = Vec::new();
-        // Guests are in the order of joining, so a new one changes no other section.
         for guest in self.guests() {
             let asked = self.review.questions_asked_of(framework, guest);
             let questions: Vec<NodeId> = asked.iter().map(|it| it.id.clone()).collect();
@@ -218,6 +205,8 @@ impl WriteForm {
             };
             parts.push(FormPart { title, questions });
         }
+        // In a form without branching, people scroll past all sections above their own.
+        parts.sort_by_key(|it| it.questions.len());
         let has_choice = parts.len() > 1;
         let same =
             self.book.form(self.review.id).filter(|it| it.tool == self.tool && it.parts == parts);
@@ -239,18 +228,15 @@ impl WriteForm {
             .iter()
             .map(|it| (it.title.clone(), it.questions.iter().filter_map(question).collect()));
         let assessment = self.workspace.assessments.get(&self.review.assessment);
-        let has_tick = has_tick(&self.workspace, &self.review);
         let description = [
             if outline.has_choice { tr!("ask-form-own-section") } else { "" },
             tr!("ask-form-how"),
-            &if has_tick { describe_tick() } else { String::new() },
             &describe_readers(self.tool, &self.review),
         ];
         let content = FormContent {
             title: format!("{}, {}", assessment.map_or("", |it| &it.title), self.review.title),
             description: labels::join_filled(&description, " "),
             sections: sections.collect(),
-            tick: has_tick.then(|| tr!("ask-form-unchanged")),
         };
         let bytes = match self.tool {
             FormTool::Microsoft => microsoft::write(&content)?,

@@ -78,6 +78,10 @@ pub struct ResponseContext {
     pub predates_review: bool,
     /// Whether the user keeps last time's answers to the questions that it leaves out.
     pub keeps_rest: bool,
+    /// Whether the user waits for more, instead.
+    pub awaits_more: bool,
+    /// Whether all its words have been in view.
+    pub is_read: bool,
     /// The user's decision on its answers that may be outdated.
     pub older: OlderValues,
     /// States that a mail without answers suggests.
@@ -116,9 +120,17 @@ impl ReceivedResponse {
         !self.answers.is_empty() || self.context.keeps_rest
     }
 
+    /// Returns whether it has words that haven't been in view. Any of them may take a level back.
+    pub fn is_unread(&self) -> bool {
+        let ResponseContext { is_read, remarks, unread, .. } = &self.context;
+        let has_words = self.answers.iter().any(ReceivedAnswer::has_words);
+        !is_read && (has_words || !remarks.is_empty() || !unread.is_empty())
+    }
+
     /// Keeps last time's answers to the questions that the response leaves out.
     pub fn keep_rest(&mut self) {
         self.context.keeps_rest = true;
+        self.context.awaits_more = false;
         self.context.notices.clear();
     }
 

@@ -13,6 +13,8 @@ mod markup;
 mod page;
 pub(crate) mod plain;
 
+use std::convert::identity;
+
 use muster_core::{charts::ChartScene, text::i18n::tr};
 use muster_pdf_call::PdfError;
 use muster_scoring::answer::judgement::Severity;
@@ -163,7 +165,9 @@ impl WordFile {
         self.push(Paragraph::text(Style::Aside, &finding.reference).keep_with_next());
         let mut table = label_table();
         for (nth, field) in (1..).zip(&finding.fields) {
-            table.push_row(label_row(&field.label, &field.text, nth < finding.fields.len()));
+            let keep =
+                if nth < finding.fields.len() { Paragraph::keep_with_next } else { identity };
+            table.push_row(label_row(&field.label, &field.text, keep));
             for it in &field.photos {
                 let picture = self.picture(LogoKind::Jpeg, it.jpeg.to_vec(), it.size, &it.name);
                 table.push_row([
@@ -182,7 +186,9 @@ impl WordFile {
 
     fn facts(&mut self, all: &[(String, String)]) {
         let mut table = label_table();
-        all.iter().for_each(|(label, value)| table.push_row(label_row(label, value, false)));
+        for (label, value) in all {
+            table.push_row(label_row(label, value, identity));
+        }
         self.push_table_and_gap(table);
     }
 
@@ -220,12 +226,10 @@ fn label_table() -> WordTable {
     WordTable::new(TableStyle::OpenTable, &[LABEL_WIDTH, WIDTH - LABEL_WIDTH])
 }
 
-/// Returns a row of such a table. If it `is_kept`, it stays on the page of the next one.
-fn label_row(label: &str, value: &str, is_kept: bool) -> [Cell; 2] {
-    [Run::text(label).color(MUTED), Run::text(value)].map(|run| {
-        let line = Paragraph::new(Style::Cell).run(run);
-        Cell::new([if is_kept { line.keep_with_next() } else { line }])
-    })
+/// Returns a row of such a table. `keep` may tie it to the page of the next one.
+fn label_row(label: &str, value: &str, keep: fn(Paragraph) -> Paragraph) -> [Cell; 2] {
+    let runs = [Run::text(label).color(MUTED), Run::text(value)];
+    runs.map(|run| Cell::new([keep(Paragraph::new(Style::Cell).run(run))]))
 }
 
 fn cell(cell: &DocumentCell, align: CellAlign) -> Cell {

@@ -13,7 +13,8 @@ use std::sync::Arc;
 
 use muster_base::{ids::FrameworkHash, time::Date};
 use muster_core::{
-    brief::{Brief, BriefCheck, DimensionRatings, cited_checks, with_signed_targets},
+    brief::{Brief, DimensionRatings, with_signed_targets},
+    finding::{BriefCheck, cited_checks},
     plan::PlanView,
     result::{
         remarks,

@@ -11,6 +11,7 @@
 
 pub mod actions;
 mod advice;
+pub mod brief_json;
 mod compose;
 mod counts;
 mod csv;

@@ -19,8 +19,8 @@ use std::{
 
 use muster_base::ids::{FileId, MemberId, NodeId};
 use muster_core::{
-    brief::{BriefCheck, cited_checks},
     collect::file_status::describe_file_status,
+    finding::{BriefCheck, cited_checks},
     plan::PlanView,
     text::{
         advice::{self, Advice},

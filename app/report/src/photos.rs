@@ -57,6 +57,6 @@ fn place(photo: Photo, file: FileRef) -> SheetPhoto {
     let (width, height) = (photo.size.0.max(1), photo.size.1.max(1));
     let printed = FRAME.0.min(width * FRAME.1 / height).max(1);
     let size = (printed, (printed * height / width).clamp(1, FRAME.1));
-    let jpeg = Arc::from(photo.jpeg.as_slice());
+    let jpeg = Arc::from(photo.jpeg.into_vec());
     SheetPhoto { name: file.name, size, path: format!("{}.jpg", file.id), jpeg }
 }

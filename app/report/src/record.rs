@@ -14,8 +14,9 @@ use std::sync::Arc;
 
 use muster_base::time::Date;
 use muster_core::{
-    brief::{BriefCheck, Calculation, cited_checks, describe_recalculation, with_signed_targets},
+    brief::{Calculation, describe_recalculation, with_signed_targets},
     collect::late::DecisionFormatter,
+    finding::{BriefCheck, cited_checks},
     plan::{PlanView, WithdrawnFinding},
     result::{remarks, version::describe_update},
     text::{i18n::tr, labels, promise},

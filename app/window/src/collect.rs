@@ -108,7 +108,7 @@ impl CollectState {
         self.requests.version += 1;
     }
 
-    /// Closes the dialog that adds people, because their invitations are made.
+    /// Closes the page that adds people, because their invitations are made.
     pub(crate) fn finish_adding(&mut self) {
         self.add.close();
     }
@@ -131,6 +131,10 @@ pub fn ui(
 ) {
     member_actions::save_handover(cx);
     let Some(synced) = cx.synced_workspace() else { return };
+    if add::is_open(cx) {
+        update_requests(ui, cx, synced);
+        return add::ui(ui, cx, synced);
+    }
     let (Some(review), Some(framework), Some(_)) =
         (cx.review(), cx.framework(), synced.workspace.me)
     else {

@@ -114,8 +114,6 @@ pub enum WindowCommand {
     Find,
     /// Opens or closes the help about the page and its keys.
     Help,
-    /// Opens or closes the messages of this session.
-    Messages,
     /// Opens or closes the details panel.
     Details,
     /// Undoes the user's last change.
@@ -184,7 +182,6 @@ impl WindowCommand {
             Self::OpenFile,
             Self::ImportReview,
             Self::Details,
-            Self::Messages,
             Self::Palette,
             Self::Find,
             Self::Help,
@@ -214,7 +211,6 @@ impl WindowCommand {
             Self::Palette | Self::Devices | Self::ContinueWorkspace => "",
             Self::Find => tr!("command-find-do-find"),
             Self::Help => tr!("command-find-do-keys"),
-            Self::Messages => tr!("command-find-do-bell"),
             Self::Details => tr!("command-find-do-details"),
             Self::Undo => tr!("command-find-do-undo"),
             Self::Redo => tr!("command-find-do-redo"),
@@ -241,7 +237,6 @@ impl WindowCommand {
             Self::Palette => (tr!("command-do-palette"), icon::COMMAND),
             Self::Find => (tr!("command-do-find"), icon::SEARCH),
             Self::Help => (tr!("command-do-keys"), icon::CIRCLE_HELP),
-            Self::Messages => (tr!("command-do-bell"), icon::BELL),
             Self::Details => (tr!("command-do-details"), icon::PANEL_RIGHT),
             Self::Undo => (tr!("command-do-undo"), icon::UNDO_2),
             Self::Redo => (tr!("command-do-redo"), icon::REDO_2),
@@ -280,8 +275,7 @@ impl WindowCommand {
             Self::Smaller => KeyShortcut::ctrl(Key::Minus),
             Self::NormalSize => KeyShortcut::ctrl(Key::Num0),
             Self::Quit => KeyShortcut::ctrl(Key::Q),
-            Self::Messages
-            | Self::Devices
+            Self::Devices
             | Self::ContinueWorkspace
             | Self::FollowSystem
             | Self::Light
@@ -328,7 +322,6 @@ impl WindowCommand {
             Self::Palette
             | Self::Find
             | Self::Help
-            | Self::Messages
             | Self::Contrast
             | Self::OpenFile
             | Self::Quit => None,

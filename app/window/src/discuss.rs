@@ -265,6 +265,13 @@ fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &DiscussPag
         if !page.remark.is_empty() && !layout::has_little_height(ui) {
             text::muted(ui, &page.remark);
         }
+        let n = page.unanimous.len();
+        if n > 0 && cx.page_state.page.tab == DiscussTab::ToDecide {
+            let label = tr!("agree-unanimous", n = n);
+            if Button::secondary(&label).ignores_enter().why_not(cx.read_only()).ui(ui).clicked() {
+                cx.apply(&page.unanimous);
+            }
+        }
         draw_ended_acceptances(ui, cx);
     });
 }

@@ -1,5 +1,4 @@
 //! Plan: the findings with their fixes, other actions and the routines, all edited in the row.
-//! Result shows the same rows.
 
 mod calendar;
 mod cells;
@@ -18,7 +17,6 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
-    brief::page::FurtherGaps,
     navigation::screen::Screen,
     next_step::NextStep,
     plan::{
@@ -131,10 +129,8 @@ fn with_rows(cx: &mut PageContext<'_, PageState>, work: impl FnOnce(&mut Rows<'_
     let suggest = || suggest_owners(shown.workspace, &view);
     let all =
         cx.page_state.page.suggestions.get_or_compute(synced, (shown.review.id, today), suggest);
-    // Result is shown to others, who would take a suggestion for a decision.
-    let screen = cx.state.screen;
-    let suggestions = if may_plan && screen == Screen::Plan { all.as_slice() } else { &[] };
-    cx.page_state.page.held.take_if(|it| it.page != (screen, shown.review.id));
+    let suggestions = if may_plan { all.as_slice() } else { &[] };
+    cx.page_state.page.held.take_if(|it| it.review != shown.review.id);
     work(&mut Rows { cx, shown, view: &view, may_plan, suggestions });
 }
 
@@ -164,14 +160,20 @@ pub fn confirm_done(cx: &mut PageContext<'_, PageState>, finding: &Name) {
     cx.push_effect(Effect::Go(Screen::Plan));
 }
 
+/// Shows Plan with the row of `finding` unfolded.
+pub fn show_finding(cx: &mut PageContext<'_, PageState>, finding: Name) {
+    cx.page_state.page.unfolded = Some(RowId::Finding(finding));
+    cx.page_state.page.scrolls_to_row = true;
+    cx.push_effect(Effect::Go(Screen::Plan));
+}
+
 /// Shows Plan with an empty row for a finding.
 pub fn add_finding(cx: &mut PageContext<'_, PageState>) {
     cx.page_state.page.begins_finding = true;
     cx.push_effect(Effect::Go(Screen::Plan));
 }
 
-/// Saves the cells that were left open and lets the rows move, because a page without them is
-/// shown.
+/// Saves the cells that were left open and lets the rows move, because another page is shown.
 pub fn save_open_cells(cx: &mut PageContext<'_, PageState>) {
     cx.page_state.page.held = None;
     if cx.page_state.page.cells.values().any(|it| !it.is_empty()) {
@@ -179,20 +181,6 @@ pub fn save_open_cells(cx: &mut PageContext<'_, PageState>) {
             rows.save_all();
         });
     }
-}
-
-/// Draws the findings on Result, and below them the `gaps` that have none.
-pub fn draw_findings(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, gaps: &FurtherGaps) {
-    evidence::poll_file_tasks(ui.ctx(), cx);
-    with_rows(cx, |rows| {
-        text::heading(ui, &rows.view.count_findings());
-        rows.draw_findings(ui);
-        text::optional(ui, text::body, &gaps.describe());
-        if rows.may_plan {
-            layout::keyed(ui, "links", |ui| rows.draw_add_finding(ui));
-        }
-        rows.draw_state_dialog(ui);
-    });
 }
 
 /// Draws Plan.

@@ -5,6 +5,7 @@ mod banner;
 mod cards;
 pub mod crosswalk_reading;
 pub mod editor;
+mod findings;
 mod finish;
 mod justifications;
 mod more;
@@ -19,14 +20,11 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_base::{ids::ReviewId, time::Date};
 use muster_core::{
-    brief::{
-        Brief,
-        page::{FurtherGaps, PageParagraph},
-    },
+    brief::Brief,
     navigation::screen::Screen,
     next_step::NextStep,
     result::{remarks, seal::SealNotice, version},
-    text::{i18n::tr, labels},
+    text::i18n::tr,
 };
 use muster_model::snapshot::{Phase, visible::Reading};
 use muster_system::local_time;
@@ -134,12 +132,8 @@ fn visible_page(
         .get_or_compute(synced, (shown.review.id, today), || ResultPage::new(shown, today))
 }
 
-/// Draws Result. `draw_findings` draws the rows of Plan, and the gaps below them.
-pub fn ui(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, PageState>,
-    draw_findings: impl FnOnce(&mut Ui, &mut PageContext<'_, PageState>, &FurtherGaps),
-) {
+/// Draws Result.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let Some(shown) = cx.shown() else {
         return layout::column(ui, theme::WIDE, |ui| draw_without_review(ui, cx));
     };
@@ -160,11 +154,7 @@ pub fn ui(
             let unfolded = &mut cx.page_state.page.questions;
             cards::draw_changes(ui, &mut cards::Cards { brief: &page.brief, framework, unfolded });
             ui.add_space(theme::XS);
-            if page.is_overtaken {
-                draw_signed_findings(ui, &page.brief);
-            } else {
-                draw_findings(ui, cx, &page.brief.page.gaps);
-            }
+            findings::ui(ui, cx, page);
             more::draw_footer(ui, cx, shown, page);
             return;
         }
@@ -184,36 +174,6 @@ pub fn ui(
     }
     finish::ui(ui, cx, shown);
     sign_off::draw_dialog(ui, cx, shown);
-}
-
-/// Lists the findings as they were signed. Plan has today's.
-fn draw_signed_findings(ui: &mut Ui, brief: &Brief) {
-    let view = &brief.page;
-    if !view.open.is_empty() {
-        text::heading(
-            ui,
-            &tr!("results-findings-as-signed", day = labels::format_day(brief.plan.day)),
-        );
-    }
-    for item in &view.open {
-        layout::rule(ui);
-        text::strong(
-            ui,
-            &labels::join_filled(
-                &[item.severity.map_or_default(labels::severity), &item.title],
-                " · ",
-            ),
-        );
-        text::optional(ui, text::body, &item.text);
-        text::optional(
-            ui,
-            text::muted,
-            &labels::join_filled(&[&item.describe_work().join("; "), &item.due, &item.cost], " · "),
-        );
-    }
-    for line in brief.revisions().iter().map(PageParagraph::to_line).chain([view.gaps.describe()]) {
-        text::optional(ui, text::body, &line);
-    }
 }
 
 fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {

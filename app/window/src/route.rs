@@ -30,6 +30,8 @@ pub enum Route {
     RecordCheck(NodeId),
     /// Opens a row on Plan in which a new finding is typed.
     NewFinding,
+    /// Shows Plan with the row of this finding unfolded.
+    Finding(muster_base::ids::Name),
     AddPeople,
     /// Writes the email that asks a member for their open questions, or begins their interview.
     Ask(MemberId),
@@ -43,6 +45,8 @@ pub enum Route {
     CompleteRoutine(ActionId),
     /// Opens the dialog that corrects a name, starting from the current one.
     Rename(WorkspaceId, RenameTarget, String),
+    /// Shows Home with the dialog that removes a workspace from this device.
+    RemoveWorkspace(WorkspaceId),
     /// Opens the dialog that corrects the review shown.
     EditReview,
     /// Carries out a remedy for this review, or opens its dialog.

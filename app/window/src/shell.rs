@@ -17,7 +17,6 @@ mod search;
 mod sidebar;
 mod status;
 mod steps;
-pub mod timeline;
 pub mod unsaved;
 mod versions;
 

@@ -45,8 +45,6 @@ pub enum Overlay {
     Palette,
     /// Help about the page and its keys.
     Help,
-    /// Messages of this session.
-    Messages,
 }
 
 /// Whether the workspace has conflicting values, computed once for each snapshot.
@@ -310,12 +308,9 @@ impl WindowState {
             return;
         }
         let Some(situation) = self.situation(node_state, now) else { return };
-        let SyncedWorkspace { workspace, sync } = situation.synced;
-        if self.demo.is_some() && sync.mode == NetworkMode::Off {
-            // The demo invites the user to change an answer offline.
-            let me = workspace.me.and_then(|it| workspace.members.get(&it));
-            self.question = me.and_then(|it| muster_demo::first_question(&it.name));
-            self.go(Screen::Answer);
+        if self.demo.is_some() && situation.synced.sync.mode == NetworkMode::Off {
+            // The windows of the demo begin with different tiers.
+            self.go(Screen::Result);
         } else {
             self.go(next_step::first_page(situation, self.review(node_state).map(AsRef::as_ref)));
         }

@@ -132,3 +132,7 @@ agree-ended-acceptances = { $n ->
     [one] Über 1 akzeptiertes Risiko ist neu zu entscheiden
    *[other] Über { $n } akzeptierte Risiken ist neu zu entscheiden
 }
+agree-unanimous = { $n ->
+    [one] 1 einstimmige Antwort
+   *[other] { $n } einstimmige Antworten
+} bestätigen

@@ -22,7 +22,7 @@ ask-else =
 ask-sheet =
     Die Fragen stehen in der angehängten Excel-Tabelle. Wählen Sie für jede einen Reifegrad, speichern Sie die Tabelle und
     hängen Sie sie an Ihre Antwort an.
-ask-repeat = Gilt Ihre letzte Antwort noch, lassen Sie die Zeile leer. Bitte antworten Sie auch, wenn sich nichts geändert hat.
+ask-repeat = Das haben Sie zuletzt gesagt. Antworten Sie „keine Änderung“, oder setzen Sie einen neuen Reifegrad hinter den Doppelpunkt. Alle Reifegrade stehen unter meinem Namen.
 ask-repeat-sheet = Ihre letzten Antworten sind schon eingetragen. Ändern Sie nur, was nicht mehr gilt.
 ask-expects-percent = Erwartet: ein Prozentwert von 0 bis 100
 ask-expects-number = Erwartet: eine Zahl
@@ -183,7 +183,7 @@ ask-state-to-check = Geantwortet · zu prüfen
 ask-state-note = { $name } als „{ $state }“ vermerken
 ask-state-undo = „{ $state }“ zurücknehmen
 ask-again = Erneut fragen
-ask-not-opened-remedy = Wählen Sie „Im Browser“, um die E-Mail stattdessen zu kopieren.
+ask-not-opened-remedy = Wählen Sie unter „Optionen“ „Im Browser“, um die E-Mail stattdessen zu kopieren.
 ask-link-long = Für einen Link sind es zu viele Adressen
 ask-copy-address = Adresse kopieren
 ask-copy-addresses = Adressen für Bcc kopieren
@@ -216,8 +216,6 @@ ask-form-own-section = Beantworten Sie nur den Abschnitt, den die E-Mail für Si
 ask-form-you = Zu Ihrer Person
 ask-form-address = Ihre E-Mail-Adresse
 ask-form-section = Ihr Abschnitt
-ask-form-unchanged = Was ich leer gelassen habe, ist unverändert
-ask-form-changes = Wenn Sie beim letzten Mal geantwortet haben, genügen die Änderungen: Beantworten Sie, was sich geändert hat, und kreuzen Sie dann „{ $tick }“ an. Bitte senden Sie das Formular auch, wenn sich nichts geändert hat.
 ask-result-plan = { $n ->
     [0] Unser Plan enthält derzeit keine offenen Maßnahmen.
     [one] Das haben wir vor:
@@ -241,3 +239,4 @@ ask-update-subject = { $name }: Bitte aktualisieren Sie Muster
 ask-update-body = Ich habe Muster aktualisiert, und Ihre Version kann sich mit meiner nicht abgleichen. Bitte installieren Sie die neue, und starten Sie sie einmal.
 ask-update-kept = Alle Ihre Eingaben bleiben erhalten, auch die noch nicht gesendeten.
 ask-new-computer = Wenn Sie einen neuen Computer haben, antworten Sie auf diese E-Mail, dann lade ich ihn ein.
+ask-form-stop = Ende von { $section }. War das Ihr Abschnitt, hören Sie hier auf, und senden Sie ganz unten ab.

@@ -136,3 +136,5 @@ collect-add-own-none = Ich führe nur Interviews
 collect-add-bad-address = „{ $address }“ ist keine E-Mail-Adresse
 collect-add-none-new = Alle in der Liste wurden schon hinzugefügt
 collect-more-unsent = Weitere Antworten nicht gesendet
+collect-add-and-ask = Hinzufügen und fragen
+collect-add-undecided = Bereich wählen

@@ -16,7 +16,6 @@ correct-clear = Alle meine Antworten zurücknehmen
 correct-cleared = Antworten zurückgenommen
 correct-clear-guest = Nur die Antworten zurückziehen
 correct-device-name = { $device } umbenennen
-correct-workspace-name = { $name } umbenennen
 correct-refusal-unfinished = der Durchgang ist weder freigegeben noch abgeschlossen und lässt sich noch ändern
 correct-refusal-reason = eine Berichtigung braucht einen Grund
 correct-refusal-framework = der Durchgang verwendet dieses Rahmenwerk bereits

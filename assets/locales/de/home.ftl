@@ -24,7 +24,6 @@ home-remove-unopened = Die Daten dieser Organisation von diesem Gerät entfernen
 home-remove-unopened-about =
     Sie lassen sich nicht öffnen, daher ist unklar, welche Änderungen nur hier liegen. Sie gingen endgültig verloren.
 home-remove = Entfernen
-home-remove-button = { $name } von diesem Gerät entfernen
 home-open = { $name } öffnen
 home-no-review = Noch kein Durchgang
 home-waiting = Wartet auf die Leitung
@@ -62,7 +61,6 @@ home-column-name = Organisation
 home-column-rating = Einstufung
 home-column-change = Veränderung
 home-column-findings = Feststellungen
-home-more = Mehr zu { $name }
 home-rated = Bewertet im { $month }
 home-estimated = Schätzung, { $month }
 home-drafted = Entwurf, { $month }

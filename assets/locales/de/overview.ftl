@@ -26,7 +26,6 @@ overview-late = { $n ->
     [one] Zu spät, zählt nicht: { $n } Antwort von { $name }
    *[other] Zu spät, zählt nicht: { $n } Antworten von { $name }
 }
-overview-mine-checked = Gezählt werden die Antworten, die Sie gesendet haben.
 overview-mine-taken = Nicht gesendet: Ihre Antworten zählen so, wie sie am Ende des Sammelns vorlagen.
 overview-mine-no-part = Nicht gesendet: Ihre Antworten zählen nicht.
 overview-lost = { $n ->

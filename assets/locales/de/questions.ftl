@@ -32,3 +32,4 @@ questions-area-it = IT
 questions-area-facilities = Gebäude
 questions-area-security = Sicherheit
 questions-area-other = Sonstige
+questions-area-operations = Betrieb

@@ -43,7 +43,6 @@ reply-check = { $n ->
     [one] 1 unklare Zeile prüfen
    *[other] { $n } unklare Zeilen prüfen
 }
-reply-from = Rückmeldung von { $name }
 reply-can-wait = { $n ->
     [one] Die unklare Zeile kann warten.
    *[other] Die unklaren Zeilen können warten.
@@ -56,7 +55,6 @@ reply-were-recorded = { $n ->
 reply-not-recorded = Noch kann nichts erfasst werden
 reply-on-hold = bitte prüfen
 reply-more = Mehr zu dieser Rückmeldung
-reply-answers = Antworten
 reply-take = Übernehmen
 reply-leave-out = Auslassen
 reply-as-last-time = Wie letztes Mal
@@ -66,7 +64,6 @@ reply-unanswered = { $n ->
     [one] 1 Frage vom letzten Mal ist unbeantwortet
    *[other] { $n } Fragen vom letzten Mal sind unbeantwortet
 }
-reply-wrote-too = { $name } schrieb außerdem:
 reply-keep-rest = Rest wie letztes Mal übernehmen
 reply-rest = { $n ->
     [one] Zu 1 unbeantworteten Frage gibt es eine Antwort vom letzten Mal.
@@ -84,3 +81,12 @@ reply-unrecorded = { $n ->
 reply-unrecorded-means = Wenn Sie jetzt schließen, öffnen Sie die E-Mails oder Dateien später erneut.
 reply-unrecorded-show = Antworten anzeigen
 reply-unrecorded-close = Trotzdem schließen
+reply-undecided = { $n ->
+    [one] 1 Antwort braucht
+   *[other] { $n } Antworten brauchen
+} erst Ihre Entscheidung.
+reply-not-in-view = Blättern Sie zu { $n ->
+    [one] 1 weiteren Antwort
+   *[other] { $n } weiteren Antworten
+}.
+reply-remove-note = Notiz entfernen

@@ -225,3 +225,4 @@ reports-check-withdrawn = Nach dem Durchgang zurückgenommen: { $check }
 reports-trend-imported = importiert
 reports-framework-credit = Herkunft des Rahmenwerks
 reports-named-changes = Die Zusammenfassung nennt nur Änderungen um einen ganzen Reifegrad, und einen Anstieg nur, wenn Gleiches verglichen wird.
+reports-phase-clauses = Was die Zertifizierung verlangt

@@ -147,6 +147,6 @@ results-finish-recovered = Jetzt ausreichend eingestuft. Als behoben markieren:
 results-summary-changed = Inzwischen wurde diese Zusammenfassung gespeichert
 results-findings-as-signed = Feststellungen, wie am { $day } freigegeben
 results-finish-rival-edits = Zwei Geräte haben dieselbe Stelle im Plan geändert, und nur eine Fassung wird unterschrieben
-results-justifications-about = Sagen Sie, warum jede Maßnahme gilt. Ein Ausschluss hat die dafür vereinbarte Begründung. Der nächste Durchgang beginnt mit Ihren Worten.
+results-justifications-about = Sagen Sie, warum jede Maßnahme gilt oder nicht gilt. Der nächste Durchgang beginnt mit Ihren Worten.
 results-justifications-common = Eine Begründung für viele Maßnahmen
 results-justifications-fill = Für alle übernehmen, die gelten und keine haben

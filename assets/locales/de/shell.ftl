@@ -12,7 +12,7 @@ shell-read-only = Schreibgeschützt geöffnet: { $why }
 shell-out = Dieses Gerät gehört nicht mehr zur Organisation. { $why }.
 shell-removed = { $device } meldet, dass dieses Gerät aus der Organisation entfernt wurde. Ihre Änderungen erreichen die anderen nicht mehr.
 shell-demo-status = Sie sind { $name }. { $status }.
-shell-demo-offline = { $name } ist offline. Ändern Sie in jedem Fenster eine Antwort.
+shell-demo-offline = { $name } ist offline. Gehen Sie in beiden Fenstern online, um die Arbeit zusammenzuführen.
 shell-demo-go-offline = Offline gehen
 shell-demo-go-online = Online gehen
 shell-demo-open = Fenster öffnen
@@ -51,9 +51,6 @@ shell-keys-anywhere = Überall
 shell-keys-more = Jeder Befehl steht auch in der Palette. „muster util man“ gibt all das auf Englisch aus.
 shell-close = Schließen
 
-shell-bell = Meldungen
-shell-bell-about = Neueste zuerst.
-shell-bell-empty = Keine Meldungen in dieser Sitzung.
 
 shell-default-looks = Muster verwendet die Standardeinstellungen
 shell-default-looks-why = Grund: { $why }. Ihre Daten sind nicht betroffen
@@ -95,7 +92,7 @@ shell-find-action = Maßnahme
 shell-find-review = Durchgang
 shell-find-workspace = Organisation
 shell-no-match = Keine Treffer
-shell-bell-workspace = In dieser Organisation
 shell-text-not-stored = Ihr ungespeicherter Text kann auf diesem Gerät nicht gesichert werden
 shell-settings-not-saved = Ihre Einstellungen können nicht gespeichert werden
 shell-not-stored-remedy = Die Änderungen gehen beim Beenden verloren. Prüfen Sie den freien Speicherplatz und die Berechtigungen des Datenordners
+shell-history = Verlauf

@@ -94,7 +94,6 @@ tables-column-applies = Anwendbarkeit
 tables-column-scope = Geltungsbereich
 tables-column-address = E-Mail-Adresse
 tables-column-submitted = Gesendet am
-tables-column-unchanged = Leeres ist unverändert
 tables-column-level-of = Reifegrad von { $name }
 tables-column-note-of = Notiz von { $name }
 tables-column-note-on = Notiz: { $question }
@@ -133,7 +132,6 @@ tables-doubt-word = „{ $words }“ ({ $n } Zellen) hat keinen Reifegrad und wi
 tables-doubt-two-levels = { $question }: „{ $words }“ passt zu zwei Reifegraden und wird ohne Ihre Wahl ausgelassen.
 tables-doubt-cell = { $question }: „{ $words }“ ergibt keine klare Antwort und wird ohne Ihre Wahl ausgelassen.
 tables-doubt-loss = Mehr als ein Zehntel der Zeilen hat keine Antwort.
-tables-doubt-no-tick = Weiterhin erwartet, weil Fragen leer blieben und nicht als unverändert bestätigt wurden: { $names }.
 tables-doubt-comments = Zellen mit Antworten haben Kommentare, die nicht importiert werden.
 tables-doubt-gaps = { $n ->
     [one] 1 Lücke würde
@@ -176,7 +174,3 @@ tables-import-alone = { $name } ist eine Tabelle aus einem anderen Programm. Imp
 tables-before-review = vor diesem Durchgang gesendet
 tables-not-asked = Antworten auf Fragen, die der Person nicht gestellt wurden
 tables-unknown-person = nicht unter den Befragten
-tables-confirmed = { $n ->
-    [one] 1 ist als unverändert angekreuzt.
-   *[other] { $n } sind als unverändert angekreuzt.
-}

@@ -132,3 +132,7 @@ agree-ended-acceptances = { $n ->
     [one] 1 accepted risk needs a new decision
    *[other] { $n } accepted risks need a new decision
 }
+agree-unanimous = Confirm { $n ->
+    [one] 1 unanimous answer
+   *[other] { $n } unanimous answers
+}

@@ -19,7 +19,7 @@ ask-else = If you don’t know, write “don’t know”. If a question doesn’
 ask-sheet =
     The questions are in the attached Excel sheet. Choose a level for each, save the sheet, and reply with the sheet
     attached.
-ask-repeat = Where last time’s answer still holds, leave the line empty. Please reply even if nothing has changed.
+ask-repeat = This is what you said last time. Reply “no changes”, or put a new level after the colon. All levels are below my name.
 ask-repeat-sheet = The sheet already has your previous answers. Change only those that no longer hold.
 ask-expects-percent = Expected: a percentage from 0 to 100
 ask-expects-number = Expected: a number
@@ -177,7 +177,7 @@ ask-state-to-check = Replied · to be checked
 ask-state-note = Mark { $name } as “{ $state }”
 ask-state-undo = Undo “{ $state }”
 ask-again = Ask again
-ask-not-opened-remedy = Choose “In the browser” to copy the email instead.
+ask-not-opened-remedy = Under Options, choose “In the browser” to copy the email instead.
 ask-link-long = There are too many addresses for a link
 ask-copy-address = Copy the address
 ask-copy-addresses = Copy the addresses for Bcc
@@ -210,8 +210,6 @@ ask-form-own-section = Answer only the section that the email names for you.
 ask-form-you = About you
 ask-form-address = Your email address
 ask-form-section = Your section
-ask-form-unchanged = What I left blank is unchanged
-ask-form-changes = If you answered last time, changes are enough: answer what has changed, then tick “{ $tick }”. Please send the form even if nothing has changed.
 ask-result-plan = { $n ->
     [0] Our plan has no open actions at present.
     [one] We plan to do this:
@@ -235,3 +233,4 @@ ask-update-subject = { $name }: please update Muster
 ask-update-body = I have updated Muster, and your version can't sync with mine. Please install the new one, and start it once.
 ask-update-kept = All that you have entered is kept, also what you haven't sent yet.
 ask-new-computer = If you have a new computer, reply to this email, and I will invite it.
+ask-form-stop = End of { $section }. If that was your section, stop here, and send the form with the button at the bottom.

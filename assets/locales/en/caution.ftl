@@ -80,4 +80,4 @@ caution-unsent = Further answers are on a computer of { $names }, and not sent
 caution-unsent-means = They don't count until they are sent there.
 caution-drafts-on-device = “{ $device }” has answers that weren't sent
 caution-drafts-on-device-means = They have to be given again.
-caution-exclusions-means = The Statement of Applicability doesn't print respondents' words. Give it a reason for each, or the cell stays empty.
+caution-exclusions-means = The Statement of Applicability doesn't print your colleagues' words. Give it a reason for each, or the cell stays empty.

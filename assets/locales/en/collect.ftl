@@ -136,3 +136,5 @@ collect-add-own-none = I only interview
 collect-add-bad-address = “{ $address }” isn't an email address
 collect-add-none-new = Everyone in the list was already added
 collect-more-unsent = More answers not sent
+collect-add-and-ask = Add and ask
+collect-add-undecided = Choose an area

@@ -16,7 +16,6 @@ correct-clear = Withdraw all my answers
 correct-cleared = Answers withdrawn
 correct-clear-guest = Only withdraw their answers
 correct-device-name = Rename { $device }
-correct-workspace-name = Rename { $name }
 correct-refusal-unfinished = the review is neither signed nor finished, so you can still change it
 correct-refusal-reason = a correction needs a reason
 correct-refusal-framework = the review already uses this framework

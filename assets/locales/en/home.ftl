@@ -23,7 +23,6 @@ home-remove-unopened = Remove this organisation's data from this device?
 home-remove-unopened-about =
     It can't be opened, so Muster can't tell which changes exist only here. They would be lost permanently.
 home-remove = Remove
-home-remove-button = Remove { $name } from this device
 home-open = Open { $name }
 home-no-review = No review yet
 home-waiting = Waiting for an owner
@@ -61,7 +60,6 @@ home-column-name = Organisation
 home-column-rating = Rating
 home-column-change = Change
 home-column-findings = Findings
-home-more = More about { $name }
 home-rated = Rated in { $month }
 home-estimated = Estimate, { $month }
 home-drafted = Draft, { $month }

@@ -26,7 +26,6 @@ overview-late = { $n ->
     [one] Too late to count: { $n } answer by { $name }
    *[other] Too late to count: { $n } answers by { $name }
 }
-overview-mine-checked = The answers you sent are the ones counted.
 overview-mine-taken = You didn't send your answers: they count as they had arrived when collecting ended.
 overview-mine-no-part = You didn't send your answers, so they don't count.
 overview-lost = { $n ->

@@ -32,3 +32,4 @@ questions-area-it = IT
 questions-area-facilities = Facilities
 questions-area-security = Security
 questions-area-other = Other
+questions-area-operations = Operations

@@ -43,7 +43,6 @@ reply-check = { $n ->
     [one] Check 1 unclear line
    *[other] Check { $n } unclear lines
 }
-reply-from = Reply from { $name }
 reply-can-wait = { $n ->
     [one] The unclear line can wait.
    *[other] The unclear lines can wait.
@@ -56,7 +55,6 @@ reply-were-recorded = { $n ->
 reply-not-recorded = Nothing can be recorded yet
 reply-on-hold = please check
 reply-more = More for this reply
-reply-answers = Answers
 reply-take = Accept
 reply-leave-out = Leave out
 reply-as-last-time = As last time
@@ -66,7 +64,6 @@ reply-unanswered = { $n ->
     [one] 1 question from last time is unanswered
    *[other] { $n } questions from last time are unanswered
 }
-reply-wrote-too = { $name } also wrote:
 reply-keep-rest = Keep the rest as last time
 reply-rest = { $n ->
     [one] 1 unanswered question has an answer from last time.
@@ -84,3 +81,12 @@ reply-unrecorded = { $n ->
 reply-unrecorded-means = If you close now, open the emails or files again later.
 reply-unrecorded-show = Show the replies
 reply-unrecorded-close = Close anyway
+reply-undecided = { $n ->
+    [one] 1 reply needs
+   *[other] { $n } replies need
+} your decision first.
+reply-not-in-view = Scroll to read { $n ->
+    [one] 1 more reply
+   *[other] { $n } more replies
+}.
+reply-remove-note = Remove the note

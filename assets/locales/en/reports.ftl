@@ -222,3 +222,4 @@ reports-check-withdrawn = Withdrawn after the review: { $check }
 reports-trend-imported = imported
 reports-framework-credit = The framework's credit
 reports-named-changes = The summary names only changes of a whole level, and a rise only if it compares like with like.
+reports-phase-clauses = What certification needs

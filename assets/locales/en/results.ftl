@@ -144,6 +144,6 @@ results-finish-recovered = Rated well enough now. Mark as fixed:
 results-summary-changed = Meanwhile, a colleague saved this summary
 results-findings-as-signed = Findings as signed on { $day }
 results-finish-rival-edits = Two devices have changed the same part of the plan, and only one version is signed
-results-justifications-about = Say why each control applies. An exclusion has the reason that was agreed for it. The next review starts with your words.
+results-justifications-about = Say why each control applies, or why it doesn't. The next review starts with your words.
 results-justifications-common = One reason for many controls
 results-justifications-fill = Give it to those that apply and have none

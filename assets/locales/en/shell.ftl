@@ -12,7 +12,7 @@ shell-read-only = Open read-only: { $why }
 shell-out = This device is no longer in the organisation. { $why }.
 shell-removed = { $device } reports that this device was removed from the organisation. What you write here no longer reaches others.
 shell-demo-status = You are { $name }. { $status }.
-shell-demo-offline = { $name } is offline. Change an answer in each window.
+shell-demo-offline = { $name } is offline. Go online in both windows to merge their work.
 shell-demo-go-offline = Go offline
 shell-demo-go-online = Go online
 shell-demo-open = Open window
@@ -51,9 +51,6 @@ shell-keys-anywhere = Anywhere
 shell-keys-more = Every command is also in the palette. The command “muster util man” prints all of this.
 shell-close = Close
 
-shell-bell = Messages
-shell-bell-about = Newest first.
-shell-bell-empty = No messages in this session.
 
 shell-default-looks = Muster is using its default settings
 shell-default-looks-why = Because { $why }. No work is affected
@@ -95,7 +92,7 @@ shell-find-action = Action
 shell-find-review = Review
 shell-find-workspace = Organisation
 shell-no-match = Nothing matches your search
-shell-bell-workspace = In this organisation
 shell-text-not-stored = Your unsaved text can't be kept on this device
 shell-settings-not-saved = Your settings can't be saved
 shell-not-stored-remedy = The changes will be lost when Muster closes. Check the free disk space and the permissions of the data folder
+shell-history = History

@@ -94,7 +94,6 @@ tables-column-applies = Applicable or not
 tables-column-scope = In scope or not
 tables-column-address = Email address
 tables-column-submitted = Sent on
-tables-column-unchanged = Blanks are unchanged
 tables-column-level-of = { $name }’s level
 tables-column-note-of = { $name }’s note
 tables-column-note-on = Note: { $question }
@@ -133,7 +132,6 @@ tables-doubt-word = “{ $words }” ({ $n } cells) has no level. It is left out
 tables-doubt-two-levels = { $question }: “{ $words }” could be two levels. It is left out unless you choose.
 tables-doubt-cell = { $question }: “{ $words }” doesn’t settle the answer. It is left out unless you choose.
 tables-doubt-loss = More than a tenth of the rows have no answer.
-tables-doubt-no-tick = Still awaited, because they left questions blank without saying that these are unchanged: { $names }.
 tables-doubt-comments = Cells with answers have comments, which aren’t imported.
 tables-doubt-gaps = { $n ->
     [one] 1 gap
@@ -176,7 +174,3 @@ tables-import-alone = { $name } is a table from another tool. Import it on its o
 tables-before-review = sent before this review
 tables-not-asked = answers to questions that the person wasn’t asked
 tables-unknown-person = not among the people who were asked
-tables-confirmed = { $n ->
-    [one] 1 is ticked as unchanged.
-   *[other] { $n } are ticked as unchanged.
-}

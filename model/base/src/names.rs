@@ -20,6 +20,25 @@ pub fn is_reserved_name(name: &str) -> bool {
     RESERVED_NAMES.contains(&name)
 }
 
+/// Returns a name as it is said: `Ben Adler` for `Adler, Ben` from an address book.
+pub fn spoken_name(name: &str) -> String {
+    let is_name = |word: &str| {
+        word.chars().skip(1).any(char::is_lowercase)
+            && word.chars().all(|it| it.is_alphabetic() || " -'’".contains(it))
+    };
+    // `Ben Adler, Finance` is in the right order already, and `van Dam, Sue` isn't.
+    let is_surname = |text: &str| !text.contains(' ') || text.starts_with(char::is_lowercase);
+    match name.split_once(", ") {
+        Some((last, first)) if is_surname(last) && is_name(first) => format!("{first} {last}"),
+        Some(_) | None => name.to_owned(),
+    }
+}
+
+/// Returns whether two names are [the same](is_same_name) when they are [spoken](spoken_name).
+pub fn is_same_person(one: &str, other: &str) -> bool {
+    is_same_name(&spoken_name(one), &spoken_name(other))
+}
+
 /// Returns whether two names are the same to a reader: case, invisible characters and the number of
 /// spaces make no difference.
 pub fn is_same_name(one: &str, other: &str) -> bool {

@@ -302,8 +302,10 @@ fn people_get_their_share_by_email_sheet_and_form_in_one_named_section() {
                 }
             }
             let line = request.lines().find(|it| it.starts_with("- ") && it.contains(name));
-            let section = &book.form(review.id).unwrap().parts[index];
-            assert_eq!(section.title, ["Management", "IT", "HR", "Other"][index]);
+            let title = ["Management", "IT", "HR", "Other"][index];
+            let parts = &book.form(review.id).unwrap().parts;
+            assert!(parts.is_sorted_by_key(|it| it.questions.len()), "{parts:?}");
+            let section = parts.iter().find(|it| it.title == title).unwrap();
             assert!(line.unwrap().starts_with(&format!("- {} (", section.title)), "{request}");
             assert!(section.questions.iter().eq(share.iter().map(|it| &it.id)));
             let end = format!("({})", section.title);
@@ -329,9 +331,9 @@ fn a_new_person_changes_no_other_section_and_gets_one_with_their_name() {
     ana.ok(&["member", "add", "Tom", "--area", "other"]);
     ana.ok(&["member", "add", "Omar Said", "--dimensions", "leadership,staffing"]);
     let after = save();
-    assert_eq!(after.parts[..2], before.parts);
+    assert!(before.parts.iter().all(|it| after.parts.contains(it)));
     let titles: Vec<_> = after.parts.iter().map(|it| it.title.as_str()).collect();
-    assert_eq!(titles, ["Finance", "HR", "Other", "Omar Said"]);
+    assert_eq!(titles, ["Other", "HR", "Finance", "Omar Said"], "the shortest first");
     // Omar's section has all of Leadership, but also questions that Ida wouldn't be asked.
     ana.ok(&["member", "edit", "Ida", "--dimensions", "leadership"]);
     assert!(ana.run(&["ask", "--link", LINK]).err.contains("missing questions for Ida"));

@@ -3,6 +3,7 @@
 use std::fs;
 
 use muster_base::time::Timestamp;
+use muster_core::discuss::discussion::confirm_unanimous;
 use muster_system::local_time;
 use tempfile::TempDir;
 
@@ -12,7 +13,7 @@ use super::{
     merging::{answers, saved_at},
     replies::{code_of, review_with_guests},
 };
-use crate::support::devices::{Device, copy_folder};
+use crate::support::devices::Device;
 
 const LAST: [&str; 4] = ["3", "2", "?", "n/a no staff"];
 
@@ -77,12 +78,12 @@ fn an_old_code_leads_to_the_unfinished_review_and_the_date_decides() {
     assert!(shown.contains("1 from before this review") && shown.contains("[ ] S5"), "{shown}");
     ana.ok(&[
         "import",
-        &reply(&ana, &code, "\nS1: 4, was 3\nS2: 2, now 3"),
+        &reply(&ana, &code, "\nS1: 4, better now\nS2: 2, now 3"),
         "--keep-rest",
         "--for",
         "Jana",
     ]);
-    assert_eq!(answers(&ana, "Jana"), ["4 was 3", "", "?", "n/a no staff", ""]);
+    assert_eq!(answers(&ana, "Jana"), ["4 better now", "", "?", "n/a no staff", ""]);
     assert_eq!(ana.json(&["import", &reply(&ana, &code, old), "--yes"])["changed"], 1);
 }
 
@@ -130,80 +131,31 @@ fn the_old_rows_of_a_form_count_only_on_request() {
 }
 
 #[test]
-fn everyone_who_submits_the_form_keeps_the_rest_whatever_they_filled_in() {
+fn the_lead_keeps_the_rest_only_of_those_who_gave_an_answer() {
     let today = local_time::today();
-    for (cells, expected) in
-        [(",", ["3", "2"]), ("No change,", ["", "2"]), ("Managed,", ["4", "2"])]
-    {
+    for (cells, expected) in [(",", ["", ""]), ("No change,", ["", ""]), ("Managed,", ["4", "2"])] {
         let (_folder, ana, _) = second_review();
         let rows = format!(
             "Timestamp,Name,S1,S2\n{today},Jana Novak,{cells}\n{today},Ben Adler,Partial,\n{today},A stranger,,\n"
         );
         let form = write(&ana, "form.csv", rows);
-        let shown = ana.ok(&["import", &form, "--keep-rest", "--accept", "--skip-open"]);
-        assert!(!shown.contains("Left out, no answer"), "{shown}");
+        ana.ok(&["import", &form, "--keep-rest", "--accept", "--skip-open"]);
         assert_eq!(answers(&ana, "Jana"), expected, "{cells}");
         assert!(!ana.ok(&["member", "list"]).contains("stranger"));
     }
 }
 
 #[test]
-fn in_a_form_with_the_tick_only_the_tick_keeps_the_rest() {
+fn a_form_asks_again_and_no_tick_in_it_confirms_the_rest() {
     let today = local_time::today();
     let (_folder, ana, _) = second_review();
-    for (tool, language, title) in [
-        ("google", "en", "What I left blank is unchanged"),
-        ("limesurvey", "de", "Was ich leer gelassen habe, ist unverändert"),
-    ] {
-        let path = write(&ana, "form.txt", "");
-        ana.ok(&["ask", "--form", tool, "--language", language, "--force", "--out", &path]);
-        assert!(fs::read_to_string(path).unwrap().contains(title));
-    }
-    // The headings are those of Google Forms, of Microsoft Forms in German, and of LimeSurvey with
-    // its codes.
-    for (heading, cells, changed) in [
-        ("What I left blank is unchanged", "Managed,", 1),
-        ("What I left blank is unchanged", "Managed,No", 1),
-        ("What I left blank is unchanged", "Managed,Yes", 4),
-        ("\"Was ich leer gelassen habe, ist unverändert (Jana Novak)\"", ",Ja", 4),
-        ("unchanged", ",Y", 4),
-    ] {
-        let copy = Device::new(ana.dir.with_file_name(format!("copy{cells}")));
-        copy_folder(&ana.dir, &copy.dir);
-        let form = write(
-            &ana,
-            "form.csv",
-            format!("Timestamp,Name,S1,{heading}\n{today},Jana Novak,{cells}\n"),
-        );
-        assert_eq!(copy.json(&["import", &form, "--keep-rest"])["changed"], changed, "{cells}");
-        assert_eq!(copy.json(&["import", &form])["changed"], 0, "{cells}");
-    }
-}
-
-#[test]
-fn a_tick_below_the_questions_of_others_confirms_nothing() {
-    let today = local_time::today();
-    let (_folder, ana, _) = second_review();
-    ana.ok(&["member", "add", "Ivo Marek, Head of IT"]);
-    ana.ok(&[
-        "ask",
-        "Jana",
-        "Ivo",
-        "--form",
-        "google",
-        "--out",
-        &write(&ana, "form.txt", ""),
-        "--force",
-    ]);
-    let tick = "What I left blank is unchanged";
-    for (headings, cells) in
-        [(format!("Your section,{tick}"), "IT,Yes"), (format!("{tick} (IT)"), "Yes")]
-    {
-        let rows = format!("Timestamp,Name,S1,{headings}\n{today},Jana Novak,Managed,{cells}\n");
-        let shown = ana.run(&["import", &write(&ana, "form.csv", rows)]);
-        assert_eq!(answers(&ana, "Jana"), ["4"], "{shown:?}");
-        assert!((shown.out + &shown.err).contains("without saying that these are unchanged"));
-    }
+    let form = String::from_utf8(write_form(&ana, "google", "txt")).unwrap();
+    assert!(!form.contains("unchanged"), "{form}");
+    let rows = format!(
+        "Timestamp,Name,S1,What I left blank is unchanged\n{today},Jana Novak,Managed,Yes\n"
+    );
+    ana.ok(&["import", &write(&ana, "form.csv", rows), "--accept"]);
+    assert_eq!(answers(&ana, "Jana"), ["4", ""]);
     let workspace = &ana.snapshot().workspace;
     assert!(workspace.awaited_members(&ana.review()).contains(&ana.member("Jana Novak")));
 }
@@ -363,7 +315,8 @@ fn the_latest_row_of_a_form_counts_in_either_order_of_rows_and_of_day_and_month(
 
 #[test]
 fn a_list_of_levels_follows_the_order_of_the_quoted_request() {
-    let (_folder, ana, _) = second_review();
+    let folder = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(folder.path());
     let quoted = ana.ok(&["ask", "Jana", "--text"]).replace('\n', "\n> ");
     assert!(quoted.contains("Level 4 includes 3"), "{quoted}");
     ana.ok(&["import", &reply(&ana, "", &format!("\n1, 2, 3, 4, 5, 4, 3, 2, 1\n\n> {quoted}"))]);
@@ -433,4 +386,84 @@ fn a_reply_that_a_rule_passed_on_is_read_despite_the_headers_of_an_absence_notic
     let headers = "Auto-Submitted: auto-generated\nX-Auto-Response-Suppress: All\n";
     ana.ok(&["import", &reply(&ana, &code, &format!("{headers}\nS1: 4"))]);
     assert_eq!(answers(&ana, "Jana"), ["4", ""]);
+}
+
+#[test]
+fn a_request_for_twelve_unchanged_questions_is_short() {
+    let folder = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(folder.path());
+    ana.ok(&["member", "add", "Ida Berg, CEO, ida@example.com"]);
+    let first = ana.ok(&["ask", "Ida", "--text"]);
+    let prompts = first.lines().filter(|it| it.ends_with(':') && !it.contains("optional"));
+    let codes = prompts.filter_map(|it| it.split(' ').next());
+    let codes = codes.filter(|it| it.ends_with(char::is_numeric));
+    let lines: Vec<_> = codes.map(|it| format!("{it}: 3")).collect();
+    assert_eq!(lines.len(), 12, "{first}");
+    let code = code_of(&ana, "Ida Berg");
+    let mail = format!("From: ida@example.com\nSubject: Re: {code}\n\n{}\n", lines.join("\n"));
+    ana.ok(&["import", &write(&ana, "ida.eml", mail)]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", "2027 H1", "--blind"]);
+    let request = ana.ok(&["ask", "Ida", "--text"]);
+    let (_, text) = request.split_once("Hello").unwrap();
+    let (above, below) = text.split_once("\nAna Sommer\n").unwrap();
+    assert!(
+        above.split_whitespace().count() < 400,
+        "{}: {above}",
+        above.split_whitespace().count()
+    );
+    assert!(below.contains("Optimizing") && below.contains("read your notes"), "{below}");
+}
+
+#[test]
+fn answers_that_all_contradict_an_earlier_agreement_alike_are_confirmed_together() {
+    let folder = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(folder.path());
+    let answer = |levels: [[&str; 2]; 2]| {
+        for (question, levels) in ["S1", "S2"].into_iter().zip(levels) {
+            for (name, level) in ["Jana", "Ben"].into_iter().zip(levels) {
+                ana.ok(&["answer", question, level, "--for", name]);
+            }
+        }
+        ana.ok(&["review", "end", "--yes"]);
+    };
+    answer([["1", "2"], ["1", "2"]]);
+    for question in ["S1", "S2"] {
+        ana.ok(&["agree", question, "1"]);
+    }
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", "2027 H1", "--blind"]);
+    answer([["3", "3"], ["3", "4"]]);
+    let workspace = &ana.snapshot().workspace;
+    let confirmed = confirm_unanimous(workspace, workspace.current_review().unwrap());
+    let [agree] = confirmed.as_slice() else { panic!("{confirmed:?}") };
+    let level = agree.value.as_ref().and_then(|it| it.option()).unwrap();
+    assert_eq!((agree.question.as_str(), level.as_str()), ("staffing.roles", "level3"));
+}
+
+#[test]
+fn a_withdrawn_answer_stays_withdrawn_when_the_form_is_imported_again() {
+    let folder = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(folder.path());
+    let first = "Timestamp,Name,S1,S2\n2026-02-13 09:00,Jana Novak,Ad hoc,Partial\n";
+    ana.ok(&["import", &write(&ana, "form.csv", first), "--accept"]);
+    ana.ok(&["answer", "S1", "--clear", "--for", "Jana"]);
+    let all = format!("{first}2026-02-14 09:00,Ben Adler,Managed,Managed\n");
+    ana.ok(&["import", &write(&ana, "form.csv", all), "--accept"]);
+    assert_eq!([answers(&ana, "Jana"), answers(&ana, "Ben")], [["", "2"], ["4", "4"]]);
+}
+
+#[test]
+fn a_row_that_its_file_excludes_has_no_level_whatever_the_headings() {
+    for table in [
+        "question,level\nS1,Defined\nS2,N/A\n",
+        "Ref,Maturity\nS1,Defined\nS2,N/A\n",
+        "Ref,compliance_result,Maturity\nS1,,Defined\nS2,not_applicable,Managed\n",
+    ] {
+        let folder = tempfile::tempdir().unwrap();
+        let ana = review_with_guests(folder.path());
+        ana.ok(&["import", &write(&ana, "levels.csv", table), "--for", "Jana", "--accept"]);
+        let [first, second] = answers(&ana, "Jana");
+        assert!(first == "3" && second.starts_with("n/a"), "{table}: {first}, {second}");
+    }
 }

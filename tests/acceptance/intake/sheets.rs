@@ -123,9 +123,8 @@ fn a_sheet_with_a_further_column_gets_the_preview_of_a_table() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
     let file = |name: &str| temp_dir.path().join(name).display().to_string();
     fs::write(file("own.csv"), "ID,Level,My remarks\nS3,3,ask Tom\n").unwrap();
-    assert!(
-        ana.ok(&["import", &file("own.csv"), "--for", "me", "--accept"]).contains("My remarks")
-    );
+    let import = ["import", &file("own.csv"), "--for", "me", "--accept", "--map", "C=note"];
+    assert!(ana.ok(&import).contains("My remarks"));
     assert!(ana.ok(&["answer", "S3"]).contains("ask Tom"));
 }
 

@@ -146,7 +146,7 @@ fn the_result_of_an_import_counts_no_people() {
 #[test]
 fn targets_and_notes_follow_the_chosen_period_unless_they_are_named() {
     let (_folder, ana, path) = start();
-    let headings = "ID,Q1 Score,Q1 Target,Q1 Notes,Q2 Score,Q2 Target,Q2 Notes";
+    let headings = "ID,Score (Q1),Target (Q1),Notes (Q1),Score (Q2),Target (Q2),Notes (Q2)";
     fs::write(&path, format!("{headings}\nS1,1,3,Old,2,4,New\nS2,1,3,Old,2,4,New\n")).unwrap();
     for (map, used) in [("B=level", "ABCD"), ("E=level", "AEFG"), ("E=level,C=target", "ACEG")] {
         let read = ana.json(&[

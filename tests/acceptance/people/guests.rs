@@ -98,7 +98,7 @@ fn a_person_without_a_known_job_title_needs_an_area() {
     for command in [&add[..], &["--offline", "invite", "Jon", "--out=-"]] {
         let asked = ana.run(command);
         assert_eq!(asked.code, 3, "{asked:?}");
-        let choices = "management, finance, hr, it, facilities, security, other";
+        let choices = "management, finance, hr, it, facilities, operations, security, other";
         assert!(asked.err.contains("can Jon answer") && asked.err.contains(choices), "{asked:?}");
     }
     assert!(!ana.ok(&["member", "list"]).contains("Ida"));

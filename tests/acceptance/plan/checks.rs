@@ -107,7 +107,10 @@ fn an_update_says_what_a_retest_has_lowered_and_which_check_was_withdrawn() {
     ana.ok(&["check", "T9", "--clear"]);
     assert_says(
         &export(&ana, "md", &[]),
-        &["Backup and restore (high, was critical before its retest)", "Withdrawn after the review: Tested by"],
+        &[
+            "Backup and restore (high, was critical before its retest)",
+            "Withdrawn after the review: Tested by",
+        ],
     );
 }
 

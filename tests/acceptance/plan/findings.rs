@@ -275,10 +275,10 @@ fn a_new_edition_keeps_findings_checks_and_agreements() {
     ]);
     ana.ok(&["answer", "--confirm", "--for", "Ben"]);
     for next in ["H3", "H4"] {
-        assert_eq!(ana.finding_states(), "1 open, 2 accepted, 3 fixed");
+        assert_eq!(ana.finding_states(), "1 accepted, 2 open, 3 fixed");
         let actions: Value =
             ana.findings().iter().map(|it| it["actions"][0]["title"].clone()).collect();
-        assert_eq!(actions, json!(["List the numbers", null, "Buy a lock"]));
+        assert_eq!(actions, json!([null, "List the numbers", "Buy a lock"]));
         assert_eq!(ana.json(&["check"])["checks"], checks);
         let questions = ["technology.backup", "technology.sign-in", "leadership.ownership"];
         assert_eq!(questions.map(|it| rating(&ana, it)), [1, 4, 4]);

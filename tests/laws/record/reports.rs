@@ -11,7 +11,7 @@ use muster_model::{
     review::{FinishReview, Reveal},
     snapshot::{Workspace, reports::ReportVersion},
 };
-use muster_report::{ReportKind, ReportOptions};
+use muster_report::{ReportKind, ReportOptions, brief_json::to_json};
 
 use super::{LEAD, Team};
 use crate::files::read_file;
@@ -69,8 +69,8 @@ impl Team {
         assert_eq!(version::usual_version(&workspace, &review, today), version);
         let page = page_of(&workspace, review.id, version, today);
         assert_eq!(
-            page.to_json()["page"],
-            seen.to_json()["page"],
+            to_json(&page)["page"],
+            to_json(&seen)["page"],
             "law 15: it isn't the page that she saw"
         );
         self.signed = list.iter().map(|it| (it.id.clone(), it.severity)).collect();

@@ -66,7 +66,11 @@ impl Series {
         assert!(weights.rev().is_sorted(), "the worst new finding has the lowest number: {new:?}");
         for finding in new {
             let noted = self.ledger.findings.get_mut(&finding.id).unwrap();
-            assert_eq!(noted.opened_after + 1, self.ledger.finished, "law 15: it was signed before");
+            assert_eq!(
+                noted.opened_after + 1,
+                self.ledger.finished,
+                "law 15: it was signed before"
+            );
             noted.number = finding.number;
         }
     }

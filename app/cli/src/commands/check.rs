@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use itertools::Itertools as _;
 use muster_base::time::Date;
 use muster_core::{
-    brief::{BriefCheck, describe_check_reason, listed_checks},
+    brief::describe_check_reason,
+    finding::{BriefCheck, listed_checks},
     plan::PlanFinding,
     text::{
         i18n::tr,

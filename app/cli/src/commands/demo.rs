@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use muster_core::text::advice::english_refusal;
-use muster_demo::{Colleagues, DemoResult, DemoWindow};
+use muster_demo::{Colleagues, DemoError, DemoResult, DemoWindow};
 use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_system::diagnostics;
 
@@ -14,8 +14,8 @@ use crate::{
 
 /// Watch four devices answer offline, sync and arrive at one result
 ///
-/// Afterwards two of them open their windows, so that you can try the same. Nothing leaves this
-/// computer.
+/// Afterwards two of them open their windows, with different tiers until you take both online.
+/// Nothing leaves this computer.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  muster demo --no-window")]
 pub(crate) struct Args {
@@ -62,8 +62,11 @@ pub(crate) async fn run(
         let [program, folder] = [program.into(), data_dir].map(|it| quote_for_shell(&it));
         return out.line(format!("Look around: {program} --data-dir {folder} result"));
     }
-    let colleagues = Colleagues::start(&dir).await.map_err(|err| Failure::Failed(err.advice()))?;
-    out.line("Now you: change an answer in each of the two windows, then take both online.")?;
+    let failed = |err: DemoError| Failure::Failed(err.advice());
+    muster_demo::fail_test_offline(&dir, result.workspace).await.map_err(failed)?;
+    let colleagues = Colleagues::start(&dir).await.map_err(failed)?;
+    out.line("Mara has since recorded a failed drill, offline, so her tier differs from Jonas's.")?;
+    out.line("Now you: take both windows online.")?;
     open_window(window, data_dir, DemoWindow::First(colleagues))
 }
 

@@ -7,7 +7,8 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
-    brief::{Brief, BriefFinding, Calculation, QuestionRating},
+    brief::{Brief, Calculation, QuestionRating},
+    finding::BriefFinding,
     result::{
         seal::{self, SealNotice},
         version,
@@ -15,6 +16,7 @@ use muster_core::{
     text::labels,
 };
 use muster_model::{control::ReviewState, rights::Permission, snapshot::Phase};
+use muster_report::brief_json;
 use muster_system::local_time;
 use serde::Serialize;
 
@@ -114,7 +116,7 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
     }
     let pack = context.framework.pack();
     let output = Output {
-        sentences: brief.to_json(),
+        sentences: brief_json::to_json(&brief),
         calculation: &brief.calculation,
         framework: FrameworkName {
             id: pack.id.as_str(),

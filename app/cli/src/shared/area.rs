@@ -23,6 +23,7 @@ pub(crate) enum AreaArgument {
     Hr,
     It,
     Facilities,
+    Operations,
     Security,
     Other,
 }
@@ -35,6 +36,7 @@ impl From<AreaArgument> for Area {
             AreaArgument::Hr => Self::Hr,
             AreaArgument::It => Self::It,
             AreaArgument::Facilities => Self::Facilities,
+            AreaArgument::Operations => Self::Operations,
             AreaArgument::Security => Self::Security,
             AreaArgument::Other => Self::Other,
         }

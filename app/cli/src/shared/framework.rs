@@ -5,7 +5,7 @@ use std::{path::Path, sync::Arc};
 
 use itertools::Itertools as _;
 use muster_core::{setup::library, text::labels};
-use muster_formats::{ImportError, ImportProblem};
+use muster_formats::{ImportError, ImportOptions, ImportProblem, SourceFile};
 use muster_scoring::framework::{self, Framework};
 use serde_json::json;
 
@@ -75,10 +75,12 @@ pub(crate) fn find_framework(
         })?;
         return Ok(Arc::new(found));
     }
-    Framework::parse(&bytes, &path.display().to_string()).map(Arc::new).map_err(|problems| {
-        let first = problems.first().map_or_else(String::new, |it| format!(": {it}"));
-        let headline = format!("{} is not a framework pack{first}", path.display());
-        Failure::failed(headline, "`muster framework check FILE` lists all problems")
+    let file = SourceFile { path: &path.display().to_string(), bytes: &bytes };
+    let found = muster_formats::import_framework(&file, &ImportOptions::default());
+    found.map(|it| Arc::new(it.framework)).map_err(|err| {
+        let first = err.problems().first().map_or_default(|it| format!(": {it}"));
+        let headline = format!("{} can't be read as a framework{first}", path.display());
+        Failure::failed(headline, "`muster framework import FILE --dry-run` lists all problems")
     })
 }
 
@@ -120,10 +122,8 @@ pub(crate) fn is_sheet(file: &Path) -> bool {
 
 /// Reads a sheet as `muster framework import` does.
 pub(crate) fn import_sheet(path: &str, bytes: &[u8]) -> Result<Framework, Vec<String>> {
-    let found = muster_formats::import_framework(
-        &muster_formats::SourceFile { path, bytes },
-        &muster_formats::ImportOptions::default(),
-    );
+    let found =
+        muster_formats::import_framework(&SourceFile { path, bytes }, &ImportOptions::default());
     let to_texts = |err: ImportError| err.problems().into_iter().map(ToString::to_string).collect();
     found.map(|it| it.framework).map_err(to_texts)
 }

@@ -13,8 +13,11 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview, findings};
-use crate::text::{i18n::tr, labels};
+use super::{BriefSource, ScoredReview};
+use crate::{
+    finding::levels,
+    text::{i18n::tr, labels},
+};
 
 /// A barrier that applies.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -65,7 +68,7 @@ pub(super) fn applying_barriers(
             format!(
                 "{} ({})",
                 now.framework.short_title(it.question),
-                findings::describe_level(now, it)
+                levels::describe_level(now, it)
             )
         };
         low.map(name).collect::<Vec<_>>().join("; ")
@@ -94,7 +97,7 @@ fn barrier_remedy(
 ) -> String {
     let own = ranked.iter().filter(|it| barrier.questions.contains(&it.question.id));
     let (low, sufficient): (Vec<_>, Vec<_>) = own.partition(|it| it.is_low());
-    match low.first().map(|it| findings::next_step(framework, it)) {
+    match low.first().map(|it| levels::next_step(framework, it)) {
         Some(step) if !sufficient.is_empty() && !step.is_empty() => step,
         Some(_) | None => framework.localized(&barrier.remedy).to_owned(),
     }
@@ -238,7 +241,7 @@ fn own_value(
 ) -> Option<(String, String)> {
     let node = benchmark.node.as_ref().and_then(|it| now.framework.node(it));
     if let Some(question) = node.filter(|it| it.is_question()) {
-        let level = find_standing(ranked, &question.id).map(|it| findings::reached_label(now, it));
+        let level = find_standing(ranked, &question.id).map(|it| levels::reached_label(now, it));
         let own = level.or_else(|| open_figure(now.outcome, question))?;
         return Some((now.framework.short_title(question).to_owned(), own));
     }

@@ -20,11 +20,9 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{
-    Brief, MovedSubject, ScoredReview, context, explanation::format_rating, findings, fix_title,
-};
+use super::{Brief, MovedSubject, ScoredReview, context, explanation::format_rating};
 use crate::{
-    brief::source_numbers,
+    finding::{fix_title, levels, source_numbers},
     text::{i18n::tr, labels},
 };
 
@@ -191,7 +189,7 @@ impl<'a> Describer<'a> {
         let level = standing.and_then(QuestionStanding::level);
         let earlier = self.before.zip(self.predecessors.get(id));
         let before = earlier.and_then(|(it, id)| rating_or_figure(it, it.framework.node(id)?));
-        let anchor = level.and_then(|it| findings::own_anchor(framework, question, &it.id));
+        let anchor = level.and_then(|it| levels::own_anchor(framework, question, &it.id));
         let title = framework.short_title(question);
         let meaning = anchor.unwrap_or_else(|| framework.localized(&question.text));
         let applies =
@@ -224,7 +222,7 @@ impl<'a> Describer<'a> {
             change: moved.map_or_default(MovedSubject::describe_levels),
             next_step: standing
                 .filter(|it| it.has_next_step())
-                .map_or_default(|it| findings::next_step(framework, it)),
+                .map_or_default(|it| levels::next_step(framework, it)),
             barriers: self.list_barriers(standing),
             figures: list_figures(self.now, Some(id)),
         })
@@ -242,8 +240,7 @@ impl<'a> Describer<'a> {
             !framework.has_replies_as_levels()
                 && chosen.values().flatten().any(|it| *it == level.id)
         });
-        let anchor =
-            level.and_then(|it| findings::own_anchor(framework, standing.question, &it.id));
+        let anchor = level.and_then(|it| levels::own_anchor(framework, standing.question, &it.id));
         let reason = self.workspace.printable_reason(review, id);
         let text = labels::with_full_stop(reason.or(anchor).unwrap_or_default());
         let is_agreed = outcome.questions.get(id).is_some_and(|it| it.how.is_agreed());
@@ -253,10 +250,10 @@ impl<'a> Describer<'a> {
             (true, false) => tr!("brief-agreed-that", text = text),
             (false, false) => tr!("brief-reported-that", text = text),
             (true, true) => {
-                tr!("brief-agreed-as", level = findings::name_level(self.now, standing))
+                tr!("brief-agreed-as", level = levels::name_level(self.now, standing))
             }
             (false, true) => {
-                tr!("brief-reported-as", level = findings::name_level(self.now, standing))
+                tr!("brief-reported-as", level = levels::name_level(self.now, standing))
             }
         }
     }
@@ -391,7 +388,7 @@ pub fn finding_about(
     if !workspace.findings(review).falls_short(question) {
         entries.push(FindingEntry::Title(fix_title::title_from(framework.short_title(node))));
         let ranked = review.ranked_questions(framework);
-        let advice = find_standing(&ranked, question).map(|it| findings::next_step(framework, it));
+        let advice = find_standing(&ranked, question).map(|it| levels::next_step(framework, it));
         entries.extend(advice.map(FindingEntry::Advice));
     }
     Some(ChangeFinding { review: review.id, id, entries })

@@ -15,9 +15,9 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{BriefCheck, BriefSource, ScoredReview, Statement, headline, ladder, name_some};
+use super::{BriefSource, ScoredReview, Statement, headline, ladder, name_some};
 use crate::{
-    brief::source_numbers,
+    finding::{BriefCheck, source_numbers},
     text::{i18n::tr, labels},
 };
 

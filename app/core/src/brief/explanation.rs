@@ -21,10 +21,9 @@ use muster_scoring::{
 use serde::Serialize;
 
 pub use self::conditions::ChecklistItem;
-use super::{
-    PublishedFigures, ScoredReview, dimension, findings, fix_title, format_score, headline, ladder,
-};
+use super::{PublishedFigures, ScoredReview, dimension, format_score, headline, ladder};
 use crate::{
+    finding::{fix_title, levels},
     setup::defaults,
     text::{i18n::tr, labels},
 };
@@ -264,7 +263,7 @@ impl Explainer<'_> {
             Some(reached) => {
                 let from_here = scale.levels().skip_while(|it| it.id != reached.id);
                 for level in from_here.take_while(|it| it.id != change.to) {
-                    if let Some(text) = findings::advice_at(framework, question, &level.id) {
+                    if let Some(text) = levels::advice_at(framework, question, &level.id) {
                         add(fix_title::suggest_fix(framework, question, &level.id), text);
                     }
                 }

@@ -2,10 +2,7 @@
 
 use std::fmt;
 
-use muster_base::{
-    ids::{NodeId, OptionId},
-    time::Date,
-};
+use muster_base::{ids::NodeId, time::Date};
 use muster_model::{
     content::{
         action::{Action, ActionState},
@@ -15,18 +12,17 @@ use muster_model::{
 };
 use muster_scoring::{
     advice::{self, QuestionStanding, find_standing},
-    answer::{
-        AnswerValue,
-        judgement::{JudgementKey, JudgementValue, Severity},
-    },
-    framework::{Framework, Node, ScaleOption},
+    answer::judgement::{JudgementKey, JudgementValue, Severity},
     score::explanation::ValueNote,
 };
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview};
+use super::BriefSource;
 use crate::{
-    brief::source_numbers,
+    finding::{
+        levels::{describe_level, level_label, next_step, reached_label},
+        source_numbers,
+    },
     text::{
         i18n::tr,
         labels::{self, is_short_title},
@@ -88,61 +84,6 @@ pub struct GapAdvice {
     pub done: Vec<String>,
 }
 
-/// Returns the description of `level` that is particular to the question. One that other questions
-/// share, such as “We do part of this”, says no more than the level's label.
-pub(super) fn own_anchor<'a>(
-    framework: &'a Framework,
-    question: &'a Node,
-    level: &OptionId,
-) -> Option<&'a str> {
-    let anchor = question.anchors.get(level)?;
-    let mut others = framework.questions().into_iter().filter(|other| other.id != question.id);
-    let is_shared = others.any(|other| other.anchors == question.anchors);
-    Some(framework.localized(anchor)).filter(|it| !is_shared && !it.is_empty())
-}
-
-/// Returns the framework's advice for the level reached.
-pub(super) fn next_step(framework: &Framework, it: &QuestionStanding<'_>) -> String {
-    it.level().and_then(|level| advice_at(framework, it.question, &level.id)).unwrap_or_default()
-}
-
-/// Returns the framework's recommendation for `level`, or else the description of the next level.
-pub(super) fn advice_at(
-    framework: &Framework,
-    question: &Node,
-    level: &OptionId,
-) -> Option<String> {
-    if let Some(text) = question.recommendation.get(level) {
-        return Some(framework.localized(text).to_owned());
-    }
-    let next = framework.scale_of(question)?.levels().skip_while(|it| it.id != *level).nth(1)?;
-    Some(tr!("brief-next-level-means", text = own_anchor(framework, question, &next.id)?))
-}
-
-/// Returns the label of `level`, or its number if it has none; empty for `None`.
-pub(super) fn level_label(
-    framework: &Framework,
-    it: &QuestionStanding<'_>,
-    level: Option<&ScaleOption>,
-) -> String {
-    let Some(level) = level else { return String::new() };
-    match framework.localized(&level.label) {
-        label if label.chars().any(char::is_alphabetic) => labels::capitalize(label),
-        _ => {
-            let value = AnswerValue::Option(level.id.clone());
-            labels::capitalize(&labels::describe_statement(framework, it.question, &value))
-        }
-    }
-}
-
-/// Returns the label of the level reached; for a value between two levels, that of the lower one.
-pub(super) fn reached_label(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
-    if let Some(score) = source_numbers::describe_score(now.review, &it.question.id) {
-        return score;
-    }
-    level_label(now.framework, it, it.level())
-}
-
 pub(super) fn describe_gaps(
     source: &BriefSource<'_>,
     ranked: &[QuestionStanding<'_>],
@@ -167,35 +108,6 @@ pub(super) fn describe_gaps(
         }
     };
     ranked.iter().filter(|it| it.has_next_step()).map(describe).collect()
-}
-
-/// Returns the number of `level` and of the highest one, on a scale of maturity. Its labels mean
-/// little alone.
-pub(super) fn level_numbers(
-    framework: &Framework,
-    standing: &QuestionStanding<'_>,
-    level: Option<&ScaleOption>,
-) -> Option<(usize, usize)> {
-    let scale = framework
-        .scale_of(standing.question)
-        .filter(|scale| scale.levels().all(|it| it.met.is_none()))?;
-    Some((scale.level_number(&level?.id)?, scale.numbered_levels().last()?.0))
-}
-
-/// Names the level reached: by number on a scale of maturity, and else by label.
-pub(super) fn describe_level(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
-    if let Some(score) = source_numbers::describe_score(now.review, &it.question.id) {
-        return score;
-    }
-    match level_numbers(now.framework, it, it.level()) {
-        Some((n, of)) => tr!("brief-level-of", n = n, of = of),
-        None => reached_label(now, it),
-    }
-}
-
-/// Names the level reached, for the middle of a sentence.
-pub(super) fn name_level(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
-    labels::lower_first(&describe_level(now, it))
 }
 
 /// Returns the best subjects that nothing on the page contradicts.

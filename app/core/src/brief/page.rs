@@ -33,9 +33,10 @@ pub use self::{
     paragraphs::PageParagraph,
     standing::{Standing, TierStep},
 };
-use super::{Brief, BriefFinding, BriefSource, Essential, MovedSubject, ScoreTable};
+use super::{Brief, BriefSource, Essential, MovedSubject, ScoreTable};
 use crate::{
     charts::scores::ScoreChart,
+    finding::BriefFinding,
     plan::{PlanFinding, PlanTotal, PlanView},
     text::{
         day::format_month,
@@ -232,6 +233,7 @@ impl Brief {
 
     /// Returns an entry whose rating rests on a check, or on answers alone. Without any check, the
     /// footnote says so once, and nothing is marked.
+    #[expect(clippy::fn_params_excessive_bools, reason = "no caller passes a literal")]
     fn entry(&self, text: &str, is_met: Option<bool>, is_checked: bool) -> PageEntry {
         let is_unchecked = !self.checks.is_empty() && !is_checked;
         PageEntry { is_met, is_unchecked, ..PageEntry::plain(text.to_owned()) }
@@ -390,11 +392,7 @@ impl PageSource<'_> {
             },
             Some(_) => PageEntry {
                 severity: it.severity,
-                ..self.brief.entry(
-                    &it.title,
-                    it.is_met,
-                    self.review.check_of(&it.question).is_some(),
-                )
+                ..self.rated_entry(&it.question, &it.title, it.is_met)
             },
             None => PageEntry::plain(tr!("board-unrated", title = &it.title)),
         };
@@ -405,6 +403,10 @@ impl PageSource<'_> {
         // A long list leaves out the last ticks, and must not hide a judgement among them.
         entries.sort_by_key(|it| (it.mark(), !it.is_judged));
         entries
+    }
+
+    fn rated_entry(&self, question: &NodeId, title: &str, is_met: Option<bool>) -> PageEntry {
+        self.brief.entry(title, is_met, self.review.check_of(question).is_some())
     }
 
     /// Returns whether `occasion` was before the time that the plan covers.
@@ -505,11 +507,7 @@ impl PageSource<'_> {
         });
         let describe = |it: &MovedSubject| PageEntry {
             question: Some(it.question.clone()),
-            ..self.brief.entry(
-                &it.title,
-                Some(it.is_better),
-                self.review.check_of(&it.question).is_some(),
-            )
+            ..self.rated_entry(&it.question, &it.title, Some(it.is_better))
         };
         moved.into_iter().map(describe).collect()
     }

@@ -1,10 +1,16 @@
 //! Muster's remarks on a result, as one ranked list. Each output prints the topics that it has room
 //! for.
 
-use muster_model::content::retrospect::Cause;
+use muster_model::{
+    content::retrospect::Cause,
+    snapshot::{Review, Workspace},
+};
 use muster_scoring::score::QuestionValue;
 
-use super::{Brief, BriefSource, Statement, change, describe_recalculation, examination, firmness, ladder, name_some, ScoredReview};
+use super::{
+    Brief, BriefSource, ScoredReview, Statement, change, describe_recalculation, examination,
+    firmness, ladder, name_some,
+};
 use crate::{
     setup::defaults,
     text::{i18n::tr, labels::with_full_stop},
@@ -63,8 +69,14 @@ pub enum Topic {
 
 impl Topic {
     /// The remarks that follow the facilitator's summary, or take its place.
-    pub const OUTLOOK: [Self; 6] =
-        [Self::Clauses, Self::Outlook, Self::RiseInDoubt, Self::NewRule, Self::UnratedBesideTop, Self::Forgotten];
+    pub const OUTLOOK: [Self; 6] = [
+        Self::Clauses,
+        Self::Outlook,
+        Self::RiseInDoubt,
+        Self::NewRule,
+        Self::UnratedBesideTop,
+        Self::Forgotten,
+    ];
     /// The least that any view says about the basis.
     pub const GROUNDS: [Self; 2] = [Self::Silence, Self::Judgements];
     /// All that the board summary says about method.
@@ -102,18 +114,9 @@ impl Brief {
 
     /// Returns the sentences that qualify the framework's headline, whatever the plan says.
     pub fn lead(&self) -> String {
-        use Topic::*;
-        self.say(&[
-            Recalculation,
-            Reliance,
-            Clauses,
-            Change,
-            Coverage,
-            NotReached,
-            NewRule,
-            UnratedBesideTop,
-            Reservation,
-        ])
+        use Topic::{Change, Clauses, Coverage, NewRule, NotReached, Recalculation, Reliance};
+        let first = [Recalculation, Reliance, Clauses, Change, Coverage, NotReached, NewRule];
+        self.say(&[&first[..], &[Topic::UnratedBesideTop, Topic::Reservation]].concat())
     }
 
     /// Returns the sentences about the tier that stand below the headline of the board summary.
@@ -144,12 +147,12 @@ pub(super) fn describe_ratings(source: &BriefSource<'_>, brief: &Brief) -> Vec<(
         .filter(|_| framework.has_tier_headline() && !held_back.is_empty())
         .map(|tier| tr!("brief-not-reached", tier = tier, held_back = held_back));
     let reservation = framework.pack().headline.as_ref().map(|it| framework.localized(&it.note));
-    let silence = match brief.basis {
-        Statement::Basis { people: Some(n), asked, .. } if n < asked => {
-            tr!("brief-some-answered", n = n, of = asked)
-        }
-        _ => String::new(),
-    };
+    let mut silence = String::new();
+    if let Statement::Basis { people: Some(n), asked, .. } = brief.basis
+        && n < asked
+    {
+        silence = tr!("brief-some-answered", n = n, of = asked);
+    }
     let words = [
         Topic::Recalculation.of(describe_recalculation(workspace, now.review)),
         Topic::Clauses.of(count_open_clauses(now)),
@@ -171,6 +174,12 @@ pub(super) fn describe_ratings(source: &BriefSource<'_>, brief: &Brief) -> Vec<(
     let statements =
         statements.into_iter().flat_map(|(topic, all)| all.into_iter().map(move |it| (topic, it)));
     statements.chain(words.into_iter().flatten()).collect()
+}
+
+/// Says that the review that `review` compares with was corrected or removed, if so.
+pub fn describe_withdrawn_comparison(workspace: &Workspace, review: &Review) -> Option<String> {
+    let withdrawn = workspace.withdrawn_comparison(review)?;
+    Some(tr!("correct-compared-before", title = &withdrawn.title))
 }
 
 fn count_open_clauses(now: ScoredReview<'_>) -> Option<String> {

@@ -16,8 +16,8 @@ use serde::Serialize;
 
 use super::{BriefSource, ScoredReview, change, headline};
 use crate::{
-    brief::source_numbers,
     charts::scores::{ScoreChart, ScoreChartRow},
+    finding::source_numbers,
     text::{
         i18n::{self, tr},
         labels,

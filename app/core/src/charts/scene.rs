@@ -3,8 +3,6 @@
 
 use serde::{Serialize, Serializer};
 
-use serde_json::json;
-
 use crate::{
     charts::colors::{ChartColors, Color},
     text::i18n::tr,
@@ -154,8 +152,13 @@ pub struct ChartScene {
 /// A chart is serialised as a picture with its description.
 impl Serialize for ChartScene {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        json!({ "svg": self.svg(), "alt": self.describe(), "width": self.width })
-            .serialize(serializer)
+        #[derive(Serialize)]
+        struct Picture {
+            svg: String,
+            alt: String,
+            width: f32,
+        }
+        Picture { svg: self.svg(), alt: self.describe(), width: self.width }.serialize(serializer)
     }
 }
 

@@ -219,7 +219,11 @@ impl<'a> Roll<'a> {
     /// leave questions out.
     pub fn awaits(&self, person: &Participant) -> bool {
         let is_expected = match person.member {
-            Some(member) => person.route.is_none() || self.awaited.contains(&member),
+            Some(member) => {
+                person.route.is_none()
+                    || self.awaited.contains(&member)
+                    || (person.gets_mail() && person.progress.unanswered() > 0)
+            }
             None => self.workspace.invited_people(self.review).contains(&person.name),
         };
         !person.is_me && person.stage.is_missing() && is_expected

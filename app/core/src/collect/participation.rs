@@ -130,3 +130,6 @@ pub fn waiting_lines<'a>(
             && sender.is_some_and(|it| it.guest && it.removed.is_none())
     })
 }
+
+/// Maximum length of an unclear line that is kept, in characters.
+pub const MAX_LINE: usize = 2000;

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools as _;
 use muster_base::ids::{MemberId, NodeId};
 use muster_model::{
-    review::{Assign, stake::Stake},
+    review::{Agree, Assign, stake::Stake},
     rights::Permission,
     snapshot::{LaneAccess, Phase, Review, Workspace},
 };
@@ -108,6 +109,30 @@ pub fn count_undecided(workspace: &Workspace, review: &Review) -> usize {
         return 0;
     }
     agenda(workspace, review).iter().filter(|(_, state)| state.is_pending()).count()
+}
+
+/// Returns an agreement for each question that is open only because of an earlier decision, and to
+/// which all who chose a level chose the same.
+pub fn confirm_unanimous(workspace: &Workspace, review: &Review) -> Vec<Agree> {
+    if review.is_secret() || workspace.may(Permission::Agree(review.id)).is_err() {
+        return Vec::new();
+    }
+    let confirm = |(question, stake): (&NodeId, Stake)| {
+        let answers = review.disagreements.iter().find(|it| it.question == *question)?;
+        let level = answers.choices.iter().map(|it| &it.option).all_equal_value().ok()?;
+        let is_due = matches!(stake, Stake::EarlierAgreement | Stake::EarlierJudgement)
+            && answers.not_applicable == 0
+            && agreement_state(workspace, review, question) == AgreementState::Open;
+        is_due.then(|| Agree {
+            review: review.id,
+            question: question.clone(),
+            value: Some(AnswerValue::Option(level.clone())),
+            decision: decision_with_dissent(review, question, 0),
+            reason: String::new(),
+            dissent: Vec::new(),
+        })
+    };
+    workspace.stakes(review).into_iter().filter_map(confirm).collect()
 }
 
 /// Returns the kind of decision if `dissenters` of those who take part in `review` still disagree.

@@ -143,7 +143,12 @@ impl AnswerImport<'_> {
                 return version.is_some()
                     && (entry.is_unedited() || !entry.is_based_on(exported.as_ref()));
             }
-            self.predates_review || stored.is_some_and(|it| self.may_be_older(question, entry, it))
+            self.predates_review
+                || match stored {
+                    Some(it) => self.may_be_older(question, entry, it),
+                    // What was withdrawn stays so.
+                    None => self.was_replaced(question, entry),
+                }
         });
         Ok(Some(MergedAnswer { outcome, after }))
     }

@@ -2,7 +2,7 @@
 
 use muster_base::{
     ids::{EnvelopeId, MemberId},
-    names::is_same_name,
+    names::{is_same_name, is_same_person},
 };
 use muster_model::{
     content::edit::Contact,
@@ -65,7 +65,7 @@ impl KnownPeople {
         let address = person.address.trim();
         self.0.iter().any(|it| {
             if address.is_empty() || it.address.is_empty() {
-                !it.name.is_empty() && is_same_name(&it.name, person.name.trim())
+                !it.name.is_empty() && is_same_person(&it.name, person.name.trim())
             } else {
                 address.eq_ignore_ascii_case(it.address.trim())
             }
@@ -102,7 +102,7 @@ impl KnownPeople {
             self.0.iter().map(|it| it.name.as_str()).filter(|it| !it.is_empty()).collect();
         let mut repeated = Vec::new();
         for name in people.iter().map(|it| it.name.trim()) {
-            if taken.iter().any(|it| is_same_name(it, name)) {
+            if taken.iter().any(|it| is_same_person(it, name)) {
                 repeated.push(name);
             }
             taken.push(name);

@@ -68,6 +68,7 @@ pub fn area_name(area: Area) -> &'static str {
         Area::Hr => tr!("questions-area-hr"),
         Area::It => tr!("questions-area-it"),
         Area::Facilities => tr!("questions-area-facilities"),
+        Area::Operations => tr!("questions-area-operations"),
         Area::Security => tr!("questions-area-security"),
         Area::Other => tr!("questions-area-other"),
     }

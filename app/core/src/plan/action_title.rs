@@ -8,7 +8,7 @@ use muster_model::{
 use muster_scoring::framework::Framework;
 
 use crate::{
-    brief::suggest_fix,
+    finding::suggest_fix,
     text::{i18n::tr, labels},
 };
 

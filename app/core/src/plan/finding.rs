@@ -16,7 +16,7 @@ use muster_scoring::answer::judgement::Severity;
 use serde::Serialize;
 
 use super::{LatestComment, PlanAction, Progress};
-use crate::brief::{BriefFinding, ObservationSource};
+use crate::finding::{BriefFinding, ObservationSource};
 
 /// A finding with its actions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::PlanFinding;
 use crate::{
-    brief::describe_findings,
+    finding::describe_findings,
     text::{
         i18n::tr,
         labels::{self, join_filled},

@@ -16,11 +16,7 @@ use muster_scoring::{
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::{
-    brief::{Brief, BriefFinding},
-    plan::PlanView,
-    text::labels,
-};
+use crate::{brief::Brief, finding::BriefFinding, plan::PlanView, text::labels};
 
 type Fields = Vec<(String, ExportedValue)>;
 

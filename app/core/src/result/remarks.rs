@@ -13,6 +13,7 @@ use muster_model::{
 use muster_system::local_time;
 
 use crate::{
+    brief::describe_withdrawn_comparison,
     people::marked_devices,
     text::{
         day::format_day_of,
@@ -92,12 +93,6 @@ pub fn describe_corrections(workspace: &Workspace, review: &Review) -> Vec<Strin
         .chain(describe_superseded(workspace, review))
         .chain(describe_withdrawn_comparison(workspace, review))
         .collect()
-}
-
-/// Says that the review that `review` compares with was corrected or removed, if so.
-pub fn describe_withdrawn_comparison(workspace: &Workspace, review: &Review) -> Option<String> {
-    let withdrawn = workspace.withdrawn_comparison(review)?;
-    Some(tr!("correct-compared-before", title = &withdrawn.title))
 }
 
 /// Describes the titles that were corrected after `review` was signed or closed.

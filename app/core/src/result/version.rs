@@ -11,7 +11,7 @@ use muster_system::local_time;
 use serde::Serialize;
 
 use crate::{
-    brief::{BriefCheck, BriefFinding, cited_checks},
+    finding::{BriefCheck, BriefFinding, cited_checks},
     plan::{PlanAction, PlanRoutine, PlanView},
     text::{i18n::tr, labels},
 };

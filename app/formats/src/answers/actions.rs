@@ -37,9 +37,6 @@ use crate::table::{
 /// The status that Muster's export gives the suggested fix of a finding without an action.
 pub const SUGGESTED: &str = "suggested";
 
-/// Most words of a heading that names a part of an action.
-const MAX_HEADING_WORDS: usize = 6;
-
 /// The part of an action that a column holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -117,92 +114,72 @@ fn propose_status(text: &str) -> StatusWord {
     }
 }
 
-/// Returns the part of an action that a heading names.
-fn read_heading(heading: &str) -> Option<ActionColumn> {
-    let is = |list| is_one_of(heading, list);
-    let has = |list| has_word(heading, list);
-    let is_planned_day = has(WORDS.planned_before_day) && has(WORDS.planned_day);
-    let candidates = [
-        (ActionColumn::Id, is("id")),
-        (ActionColumn::Origin, is("origin")),
-        (ActionColumn::OriginOf, is("originof")),
-        (ActionColumn::Resolution, is(WORDS.resolution)),
-        (ActionColumn::Closed, is(WORDS.closed_on)),
-        (ActionColumn::Due, is_planned_day || has(WORDS.due)),
-        (ActionColumn::Owner, has(WORDS.owner)),
-        (ActionColumn::Status, has(WORDS.status) || is(WORDS.status_heading)),
-        (ActionColumn::Cost, has(WORDS.cost)),
-        (ActionColumn::Title, has(WORDS.action) && !has(WORDS.not_action)),
-        (ActionColumn::Description, has(WORDS.action_description) || is(WORDS.action_notes)),
+/// Returns the part of an action that a whole heading names, and whether it says that it is about
+/// an action, as “Remediation owner” does.
+fn read_heading(heading: &str) -> Option<(ActionColumn, bool)> {
+    let is_of_action =
+        |word: &String| [WORDS.action, WORDS.before_action].iter().any(|it| is_one_of(word, it));
+    let all: Vec<String> = words(heading.split(['(', '[']).next()?.split(" in ").next()?).collect();
+    let (about, field) = all.split_at(all.iter().take_while(|it| is_of_action(it)).count());
+    let is_named = about.iter().any(|it| is_one_of(it, WORDS.action));
+    if is_named && (field.is_empty() || is_one_of(&field.concat(), WORDS.after_action)) {
+        return Some((ActionColumn::Title, true));
+    }
+    let lists = [
+        (ActionColumn::Id, "id"),
+        (ActionColumn::Origin, "origin"),
+        (ActionColumn::OriginOf, "originof"),
+        (ActionColumn::Resolution, WORDS.resolution),
+        (ActionColumn::Closed, WORDS.closed_on),
+        (ActionColumn::Due, WORDS.due),
+        (ActionColumn::Owner, WORDS.owner),
+        (ActionColumn::Status, WORDS.status_heading),
+        (ActionColumn::Cost, WORDS.cost),
+        (ActionColumn::Title, WORDS.action_title),
+        (ActionColumn::Description, WORDS.action_description),
+        (ActionColumn::Description, WORDS.action_notes),
     ];
-    candidates.into_iter().find(|&(_, fits)| fits).map(|(column, _)| column)
+    let name = if is_named { field.concat() } else { all.concat() };
+    lists.into_iter().find(|(_, list)| is_one_of(&name, list)).map(|(part, _)| (part, is_named))
 }
 
 impl AnswerTable {
     /// Proposes the columns of actions; none unless one has their titles or ids.
     pub(super) fn action_columns(&self, kind: TableKind) -> Vec<(usize, ActionColumn)> {
         let is_plan = kind == TableKind::Actions;
-        let mut found = BTreeMap::new();
-        let mut headings: Vec<(usize, &str)> =
-            self.headings.iter().map(|it| action_column(it)).enumerate().collect();
-        // The question of a form may mention tasks and owners.
-        headings.retain(|&(_, heading)| {
-            words(heading).nth(MAX_HEADING_WORDS).is_none() && !heading.starts_with('[')
-        });
-        // “Remediation owner” comes before “Owner”, and “Description” before “Project description”.
-        // A name is only the title if nothing else is.
-        let all = headings.clone();
-        headings.sort_by_cached_key(|&(column, heading)| {
-            let is_qualified = all.iter().any(|&(other, exact)| {
-                self.qualifies(column, other) && read_heading(exact) == read_heading(heading)
-            });
-            (
-                !has_word(heading, WORDS.action),
-                is_qualified || is_one_of(heading, WORDS.vague_action_title),
-            )
-        });
-        for &(column, heading) in &headings {
-            let Some(part) = read_heading(heading)
-                .or((is_plan && is_one_of(heading, WORDS.action_title))
-                    .then_some(ActionColumn::Title))
-            else {
-                continue;
-            };
-            let fits = match part {
+        let read = |(column, heading): (usize, &String)| {
+            let (part, is_named) = read_heading(action_column(heading))?;
+            // Beside ratings, a title or a status may be that of the question.
+            let is_clear = match part {
                 ActionColumn::Id => {
                     is_plan && self.cells(column).any(|it| it.parse::<ActionId>().is_ok())
                 }
-                ActionColumn::Title if is_plan => self.has_words(column),
-                ActionColumn::Title => self.cells(column).any(|it| words(it).nth(2).is_some()),
                 ActionColumn::Owner | ActionColumn::Due | ActionColumn::Cost => true,
-                ActionColumn::Status if is_plan || has_word(heading, WORDS.action) => {
-                    self.has_words(column)
+                ActionColumn::Status | ActionColumn::Closed if !is_plan && !is_named => {
+                    let mut before = self.headings.iter().take(column);
+                    before.any(|it| read_heading(it) == Some((ActionColumn::Title, true)))
                 }
-                ActionColumn::Status => {
-                    is_one_of(heading, WORDS.status_heading)
-                        && found
-                            .get(&ActionColumn::Title)
-                            .is_some_and(|title| self.is_status_of(column, *title))
-                }
-                ActionColumn::Closed => {
-                    is_plan
-                        || found.contains_key(&ActionColumn::Status)
-                            && self
-                                .cells(column)
-                                .all(|it| crate::table::day::parse_day(it).is_some())
-                }
-                ActionColumn::Description
+                ActionColumn::Title
+                | ActionColumn::Description
+                | ActionColumn::Status
                 | ActionColumn::Resolution
+                | ActionColumn::Closed
                 | ActionColumn::Origin
-                | ActionColumn::OriginOf => is_plan,
+                | ActionColumn::OriginOf => is_plan || is_named,
             };
-            if fits {
-                found.entry(part).or_insert(column);
-            }
-        }
-        let is_named =
-            [ActionColumn::Title, ActionColumn::Id].iter().any(|it| found.contains_key(it));
-        found.into_iter().filter(|_| is_named).map(|(part, column)| (column, part)).collect()
+            // “Remediation owner” comes before “Owner”, and a name is only the title if nothing
+            // else is.
+            let is_vague = [WORDS.vague_action_title, WORDS.action_notes]
+                .iter()
+                .any(|it| is_one_of(heading, it));
+            is_clear.then_some((part, !is_named, is_vague, column))
+        };
+        let mut found: Vec<_> = self.headings.iter().enumerate().filter_map(read).collect();
+        found.sort();
+        found.dedup_by_key(|(part, ..)| *part);
+        let has_title =
+            found.iter().any(|(it, ..)| matches!(it, ActionColumn::Title | ActionColumn::Id));
+        found.into_iter().filter(|_| has_title).map(|(part, .., column)| (column, part)).collect()
     }
 
     /// Returns whether the table lists actions, and rates nothing.
@@ -227,22 +204,14 @@ impl AnswerTable {
             has_word(self.heading(title), WORDS.action) || is_work
         });
         find(ActionColumn::Id).is_some()
-            || is_titled && self.rating_columns().all(|it| self.is_progress(it))
+            || is_titled
+                && self.rating_columns().all(|it| it == self.id_column || self.is_progress(it))
     }
 
     /// Returns whether a column has the words for the progress of work, and none of a rating.
     fn is_progress(&self, column: usize) -> bool {
         most(self.cells(column), |it| propose_status(it).status.is_some())
             && !self.cells(column).any(|it| has_word(it, WORDS.not_progress))
-    }
-
-    /// Returns whether `column` tells the progress of the actions in `title`, rather than that of
-    /// the questions.
-    fn is_status_of(&self, column: usize, title: usize) -> bool {
-        let filled = self.rows.iter().filter(|(_, row)| !row.cell(column).trim().is_empty());
-        column > title
-            && self.is_progress(column)
-            && most(filled, |(_, row)| !row.cell(title).trim().is_empty())
     }
 }
 
@@ -271,9 +240,7 @@ impl TableReader<'_> {
             // `M1` or `5.1` may be the number of the action.
             let is_clear = |cell: &str| has_word(heading, WORDS.action_subject) || cell.len() > 4;
             heading == "node"
-                || most(table.cells(*column), |it| {
-                    is_clear(it) && !self.find_subjects(it).is_empty()
-                })
+                || most(table.cells(*column), |it| is_clear(it) && self.has_only_ids(it))
         };
         let subjects = (0..table.headings.len())
             .filter(|it| !columns.contains_key(it))
@@ -288,6 +255,14 @@ impl TableReader<'_> {
         columns
     }
 
+    /// Returns whether `cell` names questions or a group, and says nothing else.
+    fn has_only_ids(&self, cell: &str) -> bool {
+        let names = self.questions.find_list(cell).unwrap_or_else(|| vec![cell.to_owned()]);
+        let is_id =
+            |it: &String| self.questions.find_exact(it).or(self.groups.find_exact(it)).is_some();
+        names.iter().all(is_id) && !self.find_subjects(cell).is_empty()
+    }
+
     /// Returns the questions or the group that a cell names. An id of an earlier edition names
     /// none.
     fn find_subjects(&self, cell: &str) -> Vec<NodeId> {
@@ -295,6 +270,18 @@ impl TableReader<'_> {
         let found =
             names.iter().filter_map(|it| self.questions.find(it).or_else(|| self.groups.find(it)));
         found.filter(|(_, way)| *way != IdMatch::Earlier).map(|(node, _)| node.id.clone()).collect()
+    }
+}
+
+/// Adds `action` to `all`, or its subjects to an equal one: a recommendation that several rows
+/// repeat is one action. `known` has the index of each.
+fn add_once(all: &mut Vec<ActionRow>, known: &mut BTreeMap<String, usize>, action: ActionRow) {
+    let fields = action.entries.iter().filter(|it| it.field() != ActionField::Node);
+    let key = format!("{:?}", (action.id, Vec::from_iter(fields), action.status, &action.unread));
+    let first = *known.entry(key).or_insert(all.len());
+    match all.get_mut(first) {
+        Some(first) => first.subjects.extend(action.subjects),
+        None => all.push(action),
     }
 }
 
@@ -322,6 +309,7 @@ impl EntryReader<'_> {
         let mut lines = BTreeSet::new();
         let mut ids = BTreeSet::new();
         let mut statuses = BTreeMap::new();
+        let mut known = BTreeMap::new();
         let notations = [ActionColumn::Due, ActionColumn::Cost, ActionColumn::Closed]
             .map(|it| self.notation(it));
         for (position, (tab, row)) in self.table.rows.iter().enumerate() {
@@ -338,10 +326,8 @@ impl EntryReader<'_> {
             if self.part(row, ActionColumn::Status) == Some(SUGGESTED) {
                 // It becomes an action once someone has given it an owner, a date or a cost.
                 let is_filled = |part| self.part(row, part).is_some_and(|it| !it.is_empty());
-                if ![ActionColumn::Owner, ActionColumn::Due, ActionColumn::Cost]
-                    .into_iter()
-                    .any(is_filled)
-                {
+                let parts = [ActionColumn::Owner, ActionColumn::Due, ActionColumn::Cost];
+                if !parts.into_iter().any(is_filled) {
                     continue;
                 }
             } else if let Some(word) = self.read_status(row) {
@@ -365,7 +351,7 @@ impl EntryReader<'_> {
                 }
                 None => self.read_subject(row, &mut action, reading),
             }
-            reading.actions.push(ActionRow { position, ..action });
+            add_once(&mut reading.actions, &mut known, ActionRow { position, ..action });
         }
         reading.statuses = statuses.into_values().collect();
     }

@@ -279,23 +279,16 @@ impl<'a> ColumnProposer<'a> {
             .find(|(_, meaning)| meaning.has_answers())
             .map(|(column, _)| *column);
         let start = level.unwrap_or_default();
-        self.assign(ColumnMeaning::Target, start, |this, heading, column| {
-            is_about(heading, WORDS.target)
-                && !has_word(without_legend(heading), WORDS.not_target)
-                && !has_word(heading, WORDS.schedule)
-                && this.has_short_cells(column)
+        self.assign(ColumnMeaning::Target, start, |_, heading, _| {
+            is_whole(heading, WORDS.target_headings)
         });
         if self.meanings.values().any(|it| matches!(it, ColumnMeaning::Level(Some(_)))) {
             self.assign_notes_of_people();
             return self.meanings;
         }
-        for list in note_words() {
-            self.assign(ColumnMeaning::Note(None), start, |this, heading, column| {
-                is_about(heading, list)
-                    && (list == WORDS.note || !this.has_levels(column) && !this.has_labels(column))
-                    && (list != WORDS.vague_note || column > start && is_remark(heading))
-            });
-        }
+        self.assign(ColumnMeaning::Note(None), start, |_, heading, _| {
+            is_whole(heading, WORDS.note_headings)
+        });
         if self.reader.framework.pack().statement_of_applicability {
             // The report prints these, so they are read even beside a column of comments.
             let reasons = self.unused().filter(|it| {
@@ -425,12 +418,6 @@ impl<'a> ColumnProposer<'a> {
         })
     }
 
-    /// Returns whether a column repeats a few single words, such as “High” and “Low”.
-    fn has_labels(&self, column: usize) -> bool {
-        self.cells(column).all(|it| words(it).nth(1).is_none())
-            && self.count_first_words(column) <= self.cells(column).count() / 3
-    }
-
     fn count_first_words(&self, column: usize) -> usize {
         self.cells(column).filter_map(|it| words(it).next()).collect::<BTreeSet<_>>().len()
     }
@@ -543,10 +530,9 @@ fn is_about(heading: &str, list: &str) -> bool {
         && !names_expected_answer(heading)
 }
 
-/// Returns whether a vague heading is one of the respondent's remarks, not of instructions or
-/// levels.
-fn is_remark(heading: &str) -> bool {
-    heading_rank(heading) < Some(2) && !has_word(heading, WORDS.not_remark)
+/// Returns whether all of `heading` is one of `list`, apart from a remark in brackets.
+fn is_whole(heading: &str, list: &str) -> bool {
+    is_one_of(heading.split('(').next().unwrap_or_default(), list)
 }
 
 /// Removes a legend such as “(3 = Risk informed)”, which says nothing about the purpose of a

@@ -44,10 +44,6 @@ pub(super) struct Entry<'a> {
     pub(super) target: &'a str,
     /// The heading and the cell that say that the question doesn't apply.
     pub(super) exclusion: Option<String>,
-    /// The row's answer to whether its blank questions are as last time.
-    is_rest_unchanged: Option<bool>,
-    /// The sections of the form in which the row has that tick, as far as it names them.
-    ticked_sections: Vec<&'a str>,
     /// Reason why the entry is left out, whatever its value.
     pub(super) skipped: Option<SkipReason>,
 }
@@ -71,14 +67,6 @@ impl<'a> Entry<'a> {
         is_filled
             && !request.questions.contains(&question.id)
             && !mapping.taken.contains(&SkipReason::NotAsked)
-    }
-
-    /// Returns whether its row has the tick only below the questions of other people.
-    fn has_tick_elsewhere(&self, mapping: &TableMapping) -> bool {
-        let own = self.request(mapping).and_then(|it| it.section.as_deref());
-        own.is_some_and(|it| {
-            !self.ticked_sections.is_empty() && !self.ticked_sections.contains(&it)
-        })
     }
 
     /// Returns whether it is in the section of the form that its person was sent to.
@@ -177,7 +165,16 @@ impl<'a> EntryReader<'a> {
             .find(|it| !it.is_empty())
             .unwrap_or_default()
             .to_owned();
-        Contact { name, address }
+        // An assistant who is signed in may type the name of the person whom he answers for.
+        let typed = self.cells(row, &ColumnMeaning::Name).last().unwrap_or_default();
+        let [signed_in, typed] = [name.as_str(), typed].map(|it| self.reader.find_by_name(it));
+        match signed_in.zip(typed).filter(|(one, other)| one.0 != other.0 && parts.is_empty()) {
+            Some((one, other)) => Contact {
+                name: format!("{} / {}", one.0.name, other.0.name),
+                address: String::new(),
+            },
+            None => Contact { name, address },
+        }
     }
 
     /// Returns the days on which each row can have been submitted. An order of day and month has to
@@ -210,31 +207,6 @@ impl<'a> EntryReader<'a> {
         let Some(period) = &self.mapping.period else { return false };
         !self.mapping.taken.contains(&SkipReason::BeforeReview)
             && days.iter().any(|it| it < period.start())
-    }
-
-    /// Returns whether `row` says that its blank questions are as last time. A form that shows all
-    /// sections has the tick in each, and a “No” in any of them counts.
-    fn read_tick(&self, row: &'a TableRow) -> Option<bool> {
-        self.cells(row, &ColumnMeaning::Unchanged).filter_map(levels::yes_or_no).min()
-    }
-
-    /// Returns the sections in which `row` has the tick: those after its headings, or else the one
-    /// that its person chose.
-    fn find_ticked_sections(&self, row: &'a TableRow) -> Vec<&'a str> {
-        let mut ticks: Vec<usize> = self.mapping.columns_of(&ColumnMeaning::Unchanged).collect();
-        ticks.retain(|it| levels::yes_or_no(row.cell(*it)) == Some(true));
-        if ticks.is_empty() {
-            return Vec::new();
-        }
-        let has_tick = |section: &&str| {
-            ticks.iter().any(|it| form::is_in_section(self.table.heading(*it), section))
-                || row.filled_cells().any(|(column, cell)| {
-                    cell.trim() == *section && form::is_counter(self.table.heading(column))
-                })
-        };
-        let requests = self.mapping.requests.people.values();
-        let sections: BTreeSet<&str> = requests.filter_map(|it| it.section.as_deref()).collect();
-        sections.into_iter().filter(has_tick).collect()
     }
 
     /// Returns the columns that answer a question, each with that question.
@@ -280,8 +252,6 @@ impl<'a> EntryReader<'a> {
                 contact,
                 day: days.first().copied().filter(|_| days.len() == 1),
                 time: time.and_then(form::parse_time),
-                is_rest_unchanged: self.read_tick(row),
-                ticked_sections: self.find_ticked_sections(row),
                 skipped,
                 ..Entry::default()
             };
@@ -304,10 +274,8 @@ impl<'a> EntryReader<'a> {
                 }
             }
             if entries.len() == before {
-                // A row with only the tick says something, and an old row is no response to this
-                // review.
-                let is_blank = base.is_rest_unchanged != Some(true)
-                    && skipped != Some(SkipReason::BeforeReview);
+                // An old row is no response to this review.
+                let is_blank = skipped != Some(SkipReason::BeforeReview);
                 let skipped = if is_blank { Some(SkipReason::Unanswered) } else { skipped };
                 entries.push(Entry { skipped, ..base });
             }
@@ -523,10 +491,17 @@ impl<'a> EntryReader<'a> {
     /// Returns the heading and the cell that say that the question of a row doesn't apply, unless
     /// its level says so.
     fn exclusion(&self, row: &TableRow, level: &str) -> Option<String> {
-        let column = self.mapping.columns_of(&ColumnMeaning::Applies).next()?;
+        let excludes = |it| levels::without_level(it) == Some(LevelChoice::NotApplicable);
+        let is_verdict = |it: &usize| {
+            is_one_of(self.table.heading(*it), WORDS.verdict_headings)
+                && excludes(row.cell(*it).trim())
+        };
+        let mut unused =
+            (0..self.table.headings.len()).filter(|it| !self.mapping.columns.contains_key(it));
+        let applies = self.mapping.columns_of(&ColumnMeaning::Applies).next();
+        let column = applies.or_else(|| unused.find(is_verdict))?;
         let heading = self.table.heading(column);
         let cell = row.cell(column).trim();
-        let excludes = |it| levels::without_level(it) == Some(LevelChoice::NotApplicable);
         let is_excluded = excludes(cell)
             || levels::yes_or_no(cell.split([' ', ',']).next()?)
                 == columns::excluding_answer(heading).or(Some(false));
@@ -539,12 +514,8 @@ impl<'a> EntryReader<'a> {
         let key = |it: &Entry<'_>| (it.contact.name.clone(), it.contact.address.clone());
         let mut contacts = Vec::new();
         let mut positions = BTreeMap::new();
-        let has_content = |it: &Entry<'_>| {
-            !it.words.is_empty()
-                || !it.note.is_empty()
-                || it.exclusion.is_some()
-                || it.is_rest_unchanged.is_some()
-        };
+        let has_content =
+            |it: &Entry<'_>| !it.words.is_empty() || !it.note.is_empty() || it.exclusion.is_some();
         for entry in self.entries.iter().filter(|it| it.skipped.is_none() && has_content(it)) {
             positions.entry(key(entry)).or_insert_with(|| {
                 contacts.push(entry.contact.clone());
@@ -580,26 +551,6 @@ impl<'a> EntryReader<'a> {
             }
         }
         reading.blank_responses = self.list_blank_responses();
-        reading.unchanged = self.list_unchanged();
-    }
-
-    /// Returns the names of those whose last statement is that their blank questions are as last
-    /// time.
-    fn list_unchanged(&self) -> BTreeSet<String> {
-        let counting = self
-            .entries
-            .iter()
-            .filter(|it| matches!(it.skipped, None | Some(SkipReason::NotAsked)));
-        let mut stating: Vec<_> = counting.filter(|it| it.is_rest_unchanged.is_some()).collect();
-        // A person can't confirm questions that weren't in view.
-        stating.retain(|it| !it.has_tick_elsewhere(self.mapping));
-        stating.sort_by_key(|it| (it.day, it.time));
-        let last: BTreeMap<_, _> =
-            stating.iter().filter_map(|it| it.person.as_ref().zip(it.is_rest_unchanged)).collect();
-        last.into_iter()
-            .filter(|&(_, is_unchanged)| is_unchanged)
-            .map(|(name, _)| name.clone())
-            .collect()
     }
 
     fn list_blank_responses(&self) -> Vec<TablePerson> {

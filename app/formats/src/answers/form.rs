@@ -29,12 +29,6 @@ pub(super) fn is_counter(heading: &str) -> bool {
     is_field(heading, WORDS.counter)
 }
 
-/// Returns whether a heading is that of the tick. The name of its section or a number may follow.
-fn is_unchanged(heading: &str) -> bool {
-    let title = heading.split(" (").next().unwrap_or_default();
-    is_field(title.trim_end_matches(char::is_numeric), WORDS.unchanged)
-}
-
 /// Returns whether a heading ends in the title of `section`, as in a form that shows all sections.
 pub(super) fn is_in_section(heading: &str, section: &str) -> bool {
     heading.trim_end().ends_with(&format!("({section})"))
@@ -146,7 +140,6 @@ impl TableReader<'_> {
         for (column, (heading, question)) in found.into_iter().enumerate() {
             let cells = table.cells(column).filter(|it| !people::is_anonymous(it));
             let meaning = match (question, previous.take()) {
-                _ if is_unchanged(heading) => ColumnMeaning::Unchanged,
                 (Some(it), _) if is_comment(heading) => ColumnMeaning::NoteOn(it.id.clone()),
                 (Some(it), _) => {
                     previous = question;

@@ -101,7 +101,14 @@ impl LevelProposer<'_> {
     fn guess(&self, scale: &Scale, text: &str) -> Option<usize> {
         let in_legend = self.by_lookup(scale, text);
         let names_several = alternatives(text).count() > 1;
-        if in_legend.is_some() || names_several { in_legend } else { by_word(scale, text) }
+        // On a scale of maturity, “Yes” says only that something exists.
+        let is_vague =
+            yes_or_no(text) == Some(true) && !has_states(scale) && scale.levels().nth(2).is_some();
+        if in_legend.is_some() || names_several || is_vague {
+            in_legend
+        } else {
+            by_word(scale, text)
+        }
     }
 
     /// Finds `text` in a row that lists one answer for each level, followed by their rising

@@ -146,8 +146,6 @@ pub enum ColumnMeaning {
     Address,
     /// Time at which a form was submitted.
     Submitted,
-    /// The respondent's statement that the questions which they left blank are as last time.
-    Unchanged,
     /// The answer to this question.
     AnswerTo(NodeId),
     /// The note on this question.

@@ -207,6 +207,7 @@ impl<'a> ListBuilder<'a> {
     fn read_rows(&mut self) -> Vec<Option<NodeId>> {
         let rows = &self.table.rows;
         let has_tabs = self.mapping.layout.tabs.len() > 1;
+        let mut spellings = BTreeMap::new();
         let mut dimensions: Vec<(usize, &str)> = self
             .mapping
             .columns_of(&ColumnMeaning::Dimension)
@@ -239,6 +240,10 @@ impl<'a> ListBuilder<'a> {
                 path.insert(0, self.file.tab_name(*tab));
             } else if path.is_empty() {
                 path.extend(section.or(id_prefix(id).filter(|_| has_prefixes)));
+            }
+            for title in &mut path {
+                // “PREMISES” and “Premises.” are the dimension that was named first.
+                *title = spellings.entry(words(title).collect::<Vec<_>>()).or_insert(*title);
             }
             path.dedup();
             let added = self.add_question(row, &path);

@@ -115,9 +115,6 @@ pub struct TableReading {
     /// The known people whose row has no answer. In a form, they have responded and reported
     /// nothing.
     pub blank_responses: Vec<TablePerson>,
-    /// Names of those who state in a form that the questions which they left blank are as last
-    /// time.
-    pub unchanged: BTreeSet<String>,
     /// Names of those who submitted a form again with other answers.
     pub resubmitted: BTreeSet<String>,
     /// Distinct values, from the lowest level to the highest. Free text isn't among them.

@@ -259,7 +259,7 @@ fn a_value_has_its_meaning_on_each_scale() {
 
 #[test]
 fn the_note_is_the_observation_and_the_recommendation_is_an_action() {
-    let text = "Ref,Current state / evidence,Score,Recommended remediation,Owner\nGV.RM-01,The board has never talked about it,2,Brief the board,Ida\nGV.RM-02,It was agreed last May,3,None,Ida\n";
+    let text = "Ref,Observation,Score,Recommended remediation,Owner\nGV.RM-01,The board has never talked about it,2,Brief the board,Ida\nGV.RM-02,It was agreed last May,3,None,Ida\n";
     let reading = read("nist-csf-2.0", text);
     assert_eq!(
         reading.content.answers[&None].values().next().unwrap().note,
@@ -557,14 +557,22 @@ fn the_heading_id_is_told_from_the_function_with_that_id() {
 }
 
 #[test]
-fn yes_gets_no_level_beside_a_word_that_may_mean_more() {
-    let yes_beside = |word: &str| {
-        let text = format!("ID,Status\nS1,No\nS2,Yes\nS3,{word}\n");
-        let reading = read("five-dimensions", &text);
-        reading.values.iter().find(|it| it.text == "Yes").unwrap().choice
+fn yes_is_no_level_of_maturity() {
+    let yes_in = |framework, text| {
+        read(framework, text).values.iter().find(|it| it.text == "Yes").unwrap().choice
     };
-    assert_eq!(["Partly", "Unknown"].map(yes_beside), [LevelChoice::Level(5); 2]);
-    assert_eq!(["Measured", "Optimizing"].map(yes_beside), [LevelChoice::LeaveOut; 2]);
+    assert_eq!(yes_in("five-dimensions", "ID,Status\nS1,No\nS2,Yes\n"), LevelChoice::LeaveOut);
+    assert_eq!(yes_in("iso-27001-2022", "ID,Status\nA.5.1,No\nA.5.2,Yes\n"), LevelChoice::Level(4));
+}
+
+#[test]
+fn only_a_whole_heading_makes_a_note() {
+    for (heading, column) in
+        [("Notes (optional)", Some(2)), ("Evidence reference", None), ("Gap", None)]
+    {
+        let text = format!("ID;Score;{heading}\nGV.OC-01;1;Nobody has asked the board.\n");
+        assert_eq!(proposed_column("nist-csf-2.0", &text, &ColumnMeaning::Note(None)), column);
+    }
 }
 
 #[test]

@@ -114,7 +114,10 @@ impl<'a> EntryReader<'a> {
         let may_have_titles = |column: &usize| {
             let heading = table.heading(*column);
             let is_other = columns::has_heading_word(heading) || people::is_about_others(heading);
+            // “Ben 2025” beside “Ben” has his earlier levels.
+            let mut levels = self.mapping.columns.iter().filter(|(_, it)| it.has_answers());
             *column == table.id_column.saturating_add(1)
+                && !levels.any(|(it, _)| table.qualifies(*column, *it))
                 && (!is_other || most(table.cells(*column), |it| ids::stems(it).nth(2).is_some()))
         };
         unused

@@ -61,7 +61,6 @@ impl EntryReader<'_> {
         }
         values.sort_by(|(one, _), (other, _)| one.cmp(other));
         reading.values = values.into_iter().map(|(_, mapped)| mapped).collect();
-        self.withhold_yes(&mut reading.values);
         self.raise_partial(&mut reading.values);
 
         // The table rates with numbers, but no scale is on offer that would give them levels.
@@ -132,33 +131,6 @@ impl EntryReader<'_> {
             {
                 value.choice = LevelChoice::Level(level);
                 value.is_certain = false;
-            }
-        }
-    }
-
-    /// Proposes no level of maturity for “Yes” beside an unknown word, which may mean more: “Yes”,
-    /// “Measured”, “Improving”.
-    fn withhold_yes(&self, values: &mut [MappedValue]) {
-        let Some(scale) = self.main.scale else { return };
-        let is_status = |text: &str| levels::by_word(scale, text).is_some();
-        let top = scale.levels().last();
-        if top.is_some_and(|level| level.label.values().any(|it| is_status(it.as_str()))) {
-            return;
-        }
-        let may_mean_more = |it: &MappedValue| {
-            it.words.chars().all(char::is_alphabetic)
-                && !is_status(&it.words)
-                && (!it.is_certain || matches!(it.choice, LevelChoice::Level(_)))
-        };
-        if !values.iter().any(may_mean_more) {
-            return;
-        }
-        for value in values {
-            if !value.is_certain
-                && levels::yes_or_no(&value.text) == Some(true)
-                && !self.mapping.remembered.contains_key(&short_code(&value.text))
-            {
-                value.choice = LevelChoice::LeaveOut;
             }
         }
     }

@@ -37,16 +37,18 @@ pub(crate) struct TableWords {
     pub(crate) evidence: &'static str,
     /// Words that may stand above notes, but also above instructions.
     pub(crate) vague_note: &'static str,
-    /// Words which show that a `vague_note` is no remark of the respondent.
-    pub(crate) not_remark: &'static str,
+    /// The whole headings of notes, and those of targets.
+    pub(crate) note_headings: &'static str,
+    pub(crate) target_headings: &'static str,
+    /// The whole headings of verdicts, which may exclude a row that has a score.
+    pub(crate) verdict_headings: &'static str,
+    /// Words that may stand before and after `action` in the heading of its titles.
+    pub(crate) before_action: &'static str,
+    pub(crate) after_action: &'static str,
     /// Words which show that a column has neither notes, targets nor names.
     pub(crate) date_or_id: &'static str,
     /// Words above target levels.
     pub(crate) target: &'static str,
-    /// Other things for which a table may set targets.
-    pub(crate) not_target: &'static str,
-    /// Words which show that a target is a date or a step.
-    pub(crate) schedule: &'static str,
     /// Words which show that a column has no levels.
     pub(crate) not_level: &'static str,
     /// Whole headings above levels, although they have a word of `not_level`.
@@ -173,9 +175,6 @@ pub(crate) struct TableWords {
     /// Columns that have numbers but no answers: those of the tools, and the section in a form that
     /// Muster wrote.
     pub(crate) counter: &'static str,
-    /// The whole heading of the tick that ends a section of a later form, and its code in
-    /// `LimeSurvey`.
-    pub(crate) unchanged: &'static str,
     /// Words after a time before noon.
     pub(crate) before_noon: &'static str,
     /// Words after a time after noon.
@@ -227,8 +226,6 @@ pub(crate) struct TableWords {
     // Actions.
     /// Words above the titles of actions.
     pub(crate) action: &'static str,
-    /// Words which show that such a column has no titles.
-    pub(crate) not_action: &'static str,
     /// Further headings above the titles in a plan. Beside ratings, they name the question.
     pub(crate) action_title: &'static str,
     /// Words above the questions that actions concern.
@@ -250,18 +247,12 @@ pub(crate) struct TableWords {
     pub(crate) not_progress: &'static str,
     /// Whole headings above the status.
     pub(crate) status_heading: &'static str,
-    /// Words above the status.
-    pub(crate) status: &'static str,
     /// Whole headings above Jira's resolution.
     pub(crate) resolution: &'static str,
     /// Whole headings above the day on which an action was closed.
     pub(crate) closed_on: &'static str,
     /// Words above due dates.
     pub(crate) due: &'static str,
-    /// Words that name a due date together with one of `planned_day`.
-    pub(crate) planned_before_day: &'static str,
-    /// Words for the day in a heading such as “Target date”.
-    pub(crate) planned_day: &'static str,
     /// Words above owners.
     pub(crate) owner: &'static str,
     /// Words above costs.

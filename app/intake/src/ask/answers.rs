@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use muster_base::ids::EnvelopeId;
+use muster_base::{ids::EnvelopeId, names::spoken_name};
 use muster_core::{
     import::file_kind::FileKind,
     text::{
@@ -24,7 +24,7 @@ use muster_system::output_files::{self, Overwrite};
 use super::{
     AskTarget, RequestsWritten,
     outbox::{self, OutgoingFile},
-    request::{RequestText, spoken_name},
+    request::RequestText,
 };
 use crate::mail::{AttachedFile, outgoing::OutgoingMail};
 

@@ -1,7 +1,10 @@
 //! Reads names, email addresses and job titles from a list that was typed, or pasted from a mail
 //! program or a spreadsheet.
 
-use muster_base::{language::COMMON_WORDS, names::is_same_name};
+use muster_base::{
+    language::COMMON_WORDS,
+    names::{is_same_name, spoken_name},
+};
 use muster_core::people::add_people::ListedPerson;
 use muster_model::{
     content::edit::Contact,
@@ -12,6 +15,9 @@ use muster_model::{
 };
 
 use crate::response::sender::is_address;
+
+/// Most lines above the heading of a table.
+const MAX_TITLE_ROWS: usize = 3;
 
 /// Reads one person. Without an address or a job title, all of `text` is their name.
 pub fn parse_person(text: &str) -> ListedPerson {
@@ -26,7 +32,11 @@ pub fn parse_person(text: &str) -> ListedPerson {
 /// title after the name.
 pub fn parse(text: &str) -> Vec<ListedPerson> {
     let filled = text.trim_start_matches('\u{feff}').lines().filter(|it| !it.trim().is_empty());
-    let delimiter = filled.clone().next().and_then(delimiter_of_heading).unwrap_or('\t');
+    // A title may stand above the heading.
+    let above = filled.clone().take_while(|it| !it.contains('@')).take(MAX_TITLE_ROWS + 1);
+    let heading = above.enumerate().find_map(|(nth, it)| Some((nth, delimiter_of_heading(it)?)));
+    let (titles, delimiter) = heading.unwrap_or((0, '\t'));
+    let filled = filled.skip(titles);
     let (rows, lines): (Vec<&str>, Vec<&str>) =
         filled.map(without_label).partition(|it| it.contains(delimiter) && !it.contains('<'));
     let mut all = parse_table(&rows, delimiter);
@@ -43,7 +53,8 @@ pub fn parse(text: &str) -> Vec<ListedPerson> {
         }
     }
     let mut people: Vec<ListedPerson> = Vec::new();
-    for person in all {
+    for mut person in all {
+        person.contact.name = spoken_name(&person.contact.name);
         if !person.contact.name.is_empty() && !people.iter().any(|it| is_repeat(it, &person)) {
             people.push(person);
         }
@@ -290,10 +301,14 @@ mod tests {
             ("Ida Berg\tHead of IT\tida@x.org", "Head of IT", Some(Area::It)),
             ("Ida Berg, System Administrator", "System Administrator", Some(Area::It)),
             ("Ida Berg, Head of Legal, ida@x.org", "Head of Legal", None),
-            ("Ida Berg, Logistics", "Logistics", None),
+            ("Ida Berg, Logistics", "Logistics", Some(Area::Operations)),
             ("Ida Berg, Communications", "Communications", None),
             ("Ida Berg - Coordinator", "Coordinator", None),
             ("Ida Berg\t17\tFire Warden\tida@x.org", "Fire Warden", None),
+            ("Ida Berg, Partner Network Manager", "Partner Network Manager", None),
+            ("Ida Berg, Site Reliability Engineer", "Site Reliability Engineer", None),
+            ("Ida Berg, Security Guard Supervisor", "Security Guard Supervisor", None),
+            ("Ida Berg\tSales Director\tHull Site\tida@x.org", "Sales Director", None),
             ("Ida Berg <ida@x.org>", "", None),
         ] {
             let [person] = parse(line).try_into().unwrap();
@@ -337,7 +352,7 @@ mod tests {
         for (text, expected) in [
             (
                 "Ida Berg <ida@x.org>; \"Said, Omar\" <omar@x.org>",
-                "Ida Berg=ida@x.org|Said, Omar=omar@x.org",
+                "Ida Berg=ida@x.org|Omar Said=omar@x.org",
             ),
             (
                 "Ida Berg <ida@x.org>, Omar Said <omar@x.org>",
@@ -350,7 +365,7 @@ mod tests {
             ("ida.berg@x.org, omar@x.org", "Ida Berg=ida.berg@x.org|Omar=omar@x.org"),
             ("Ida Berg (ida@x.org)\nSue Park (IT)", "Ida Berg=ida@x.org|Sue Park="),
             ("Ida Berg, Omar Said", "Ida Berg=|Omar Said="),
-            ("Ida Berg\nvan Dam, Sue Ann\nIda Berg", "Ida Berg=|van Dam, Sue Ann="),
+            ("Ida Berg\nvan Dam, Sue Ann\nIda Berg", "Ida Berg=|Sue Ann van Dam="),
             ("To: Ida <ida@x.org>\nCc: Sue <sue@x.org>", "Ida=ida@x.org|Sue=sue@x.org"),
             ("Ida Berg - CFO\nSue Park-Lee – Head of IT", "Ida Berg=|Sue Park-Lee="),
             ("Ida Berg,Finance,CFO,ida@x.org", "Ida Berg=ida@x.org"),
@@ -363,12 +378,16 @@ mod tests {
                 "Ida <ida@x.org>; Omar\nSue <sue@x.org>, Tom",
                 "Ida=ida@x.org|Omar=|Sue=sue@x.org|Tom=",
             ),
-            ("Name,Title,Email\n\"Berg, Ida\",CFO,ida@x.org", "Berg, Ida=ida@x.org"),
+            ("Name,Title,Email\n\"Berg, Ida\",CFO,ida@x.org", "Ida Berg=ida@x.org"),
             ("\u{feff}Last_Name;First_Name;No\nBerg;Ida;7", "Ida Berg="),
             ("Team\tName\nNorth Depot\tIda Berg", "Ida Berg="),
             (
                 "Ida Berg\ttom@x.org\t\nSue Park\ttom@x.org\tsue@x.org",
                 "Ida Berg=|Sue Park=sue@x.org",
+            ),
+            (
+                "Team 2027\t\t\n\t\t\nName\tJob\tEmail\nIda Berg\tCFO\tida@x.org",
+                "Ida Berg=ida@x.org",
             ),
             (" ; \n", ""),
         ] {

@@ -257,6 +257,10 @@ pub(crate) fn prepare_questions_with(
     phrases.extend(level_lines(&translated));
     phrases.extend(own_texts.iter().flat_map(|it| it.lines()).map(str::to_owned));
     phrases.extend(titles);
+    for framework in &translated {
+        let anchors = framework.questions().into_iter().flat_map(|it| it.anchors.values());
+        phrases.extend(anchors.map(|it| framework.localized(it).to_owned()));
+    }
     AskedQuestions::new(asked, &phrases)
 }
 

@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, io, sync::Arc};
 
 use muster_base::{
     ids::{MemberId, NodeId},
+    names::spoken_name,
     time::Date,
 };
 use muster_core::{
@@ -26,19 +27,6 @@ use crate::status;
 
 /// Maximum number of required questions in the text of a mail. More are asked in an attached sheet.
 pub const MAX_IN_TEXT: usize = 20;
-
-/// Returns a name as it is said: `Ben Adler` for `Adler, Ben` from an address book.
-pub(crate) fn spoken_name(name: &str) -> String {
-    let is_name = |word: &str| {
-        word.chars().skip(1).any(char::is_lowercase)
-            && word.chars().all(|it| it.is_alphabetic() || " -'’".contains(it))
-    };
-    match name.split_once(", ") {
-        // `Ben Adler, Finance` is in the right order already.
-        Some((last, first)) if !last.contains(' ') && is_name(first) => format!("{first} {last}"),
-        Some(_) | None => name.to_owned(),
-    }
-}
 
 /// Subject and text of a request to one member.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -86,9 +74,14 @@ impl RequestContext<'_> {
         let code = self.requests.code(self.review.id, member.id).unwrap_or_default();
         let n = required_questions(self.framework, &respondent.questions).len();
         let subject = tr!("ask-subject", title = self.title(), review = &self.review.title, n = n);
+        let last = last_answers(self.workspace, self.review, member.id);
+        let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
         let (subject, opening) =
             if respondent.letter(self.requests, self.review.id) == Letter::Request {
-                (subject, self.opening())
+                // Whoever answered last time knows the purpose.
+                let is_short = has_last && member.guest && self.requests.opening().is_none();
+                let intro = tr!("ask-intro", title = self.title(), review = &self.review.title);
+                (subject, if is_short { intro } else { self.opening() })
             } else {
                 let arrived = match (member.guest, respondent.has_begun) {
                     (false, _) if respondent.has_submitted => tr!("ask-remind-member-rest"),
@@ -108,8 +101,6 @@ impl RequestContext<'_> {
         let mut paragraphs = vec![hello, opening, self.time_and_date(respondent)];
         paragraphs.extend(status::request::describe_overdue(self, member.id));
         let closing = format!("{}\n{}", tr!("ask-thanks"), self.sender());
-        let last = last_answers(self.workspace, self.review, member.id);
-        let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
         if !member.guest {
             let opening = with_download_address(tr!("ask-member"));
             paragraphs.push(format!("{opening} {}", tr!("ask-new-computer")));
@@ -117,26 +108,52 @@ impl RequestContext<'_> {
             paragraphs.push(closing);
             return RequestText { subject, body: paragraphs.join("\n\n") + "\n" };
         }
-        paragraphs.push(promise::describe(self.review.current_secrecy()));
-
+        let mut appendix = Vec::new();
         if self.attaches_sheet(respondent) {
-            paragraphs.push(tr!("ask-sheet").to_owned());
+            let promise = promise::describe(self.review.current_secrecy());
+            paragraphs.extend([promise, tr!("ask-sheet").to_owned()]);
             paragraphs.extend(has_last.then(|| tr!("ask-repeat-sheet").to_owned()));
         } else {
-            paragraphs.push(tr!("ask-how").to_owned());
-            paragraphs.push(tr!("ask-else").to_owned());
-            paragraphs.extend(has_last.then(|| tr!("ask-repeat").to_owned()));
-            let remark = |it: &Node| self.remark_on_last_time(member.id, it, &last);
-            paragraphs.extend(write_questions(
-                self.framework,
-                &respondent.questions,
-                &last,
-                &remark,
-            ));
+            appendix = self.add_questions(respondent, &last, &mut paragraphs);
         }
         paragraphs.push(closing);
+        paragraphs.extend(appendix);
+        // It ends the last question, so that text below it belongs to none.
         paragraphs.push(format!("{} {code}", tr!("ask-reference")));
         RequestText { subject: format!("{subject} [{code}]"), body: paragraphs.join("\n\n") + "\n" }
+    }
+
+    /// Adds a guest's questions to `paragraphs`. Returns those that follow the signature.
+    fn add_questions(
+        &self,
+        respondent: &MissingRespondent<'_>,
+        last: &BTreeMap<NodeId, AnswerValue>,
+        paragraphs: &mut Vec<String>,
+    ) -> Vec<String> {
+        let promise = promise::describe(self.review.current_secrecy());
+        let mut appendix = Vec::new();
+        let remark = |it: &Node| self.remark_on_last_time(respondent.member.id, it, last);
+        let (known, new): (Vec<&Node>, Vec<&Node>) = respondent
+            .questions
+            .iter()
+            .partition(|it| last.get(&it.id).is_some_and(|it| it.option().is_some()));
+        // An optional question is no reason for a long request.
+        let is_short = !known.is_empty() && new.iter().all(|it| it.scale.is_none());
+        let rules = [promise, tr!("ask-how").to_owned(), tr!("ask-else").to_owned()];
+        let new = write_questions(self.framework, &new, last, &remark);
+        let is_first = known.is_empty();
+        let (repeated, levels) = repeat_questions(self.framework, &known, last, &remark);
+        if is_short {
+            appendix.extend([rules[0].clone(), rules[2].clone()]);
+            paragraphs.push(tr!("ask-repeat").to_owned());
+            paragraphs.extend(repeated.into_iter().chain(new));
+        } else {
+            paragraphs.extend(rules.into_iter().chain(new));
+            paragraphs.extend((!is_first).then(|| tr!("ask-repeat").to_owned()));
+            paragraphs.extend(repeated);
+        }
+        appendix.extend(levels);
+        appendix
     }
 
     /// Returns the line with an agreed or checked level, if that isn't the person's `last` answer,
@@ -270,16 +287,36 @@ pub(crate) fn write_questions(
         let name = names.get(&question.id).copied().unwrap_or_default();
         let mut lines = question_text::question_lines(framework, question, name);
         let answer = last.get(&question.id);
-        let remark = remark_on(question);
-        // The answer line has last time's level, so it is only repeated for comparison with a
-        // decision.
-        let in_words = answer.filter(|it| it.option().is_none() || remark.is_some());
-        lines.extend(
-            in_words.and_then(|it| question_text::last_answer_line(framework, question, it)),
-        );
-        lines.extend(remark);
+        lines
+            .extend(answer.and_then(|it| question_text::last_answer_line(framework, question, it)));
+        lines.extend(remark_on(question));
         lines.push(question_text::answer_line(framework, question, name, answer));
         paragraphs.push(lines.join("\n"));
     }
     paragraphs
+}
+
+/// Writes the questions that have a level from last time: a short paragraph for each, with the
+/// sentence of that level, and then another with all levels.
+fn repeat_questions(
+    framework: &Framework,
+    questions: &[&Node],
+    last: &BTreeMap<NodeId, AnswerValue>,
+    remark_on: &dyn Fn(&Node) -> Option<String>,
+) -> (Vec<String>, Vec<String>) {
+    let names = question_text::question_names(framework);
+    let write = |question: &&Node| {
+        let name = names.get(&question.id).copied().unwrap_or_default();
+        let answer = last.get(&question.id)?;
+        // Without its number, a quoted sentence can't be taken for an answer.
+        let sentence = match question.anchors.get(answer.option()?) {
+            Some(anchor) => framework.localized(anchor).to_owned(),
+            None => question_text::last_answer_line(framework, question, answer)?,
+        };
+        let prompt = question_text::answer_line(framework, question, name, Some(answer));
+        let lines = [&sentence, &remark_on(question).unwrap_or_default(), &prompt];
+        let short = labels::join_filled(&lines.map(String::as_str), "\n");
+        Some((short, question_text::question_lines(framework, question, name).join("\n")))
+    };
+    questions.iter().filter_map(write).unzip()
 }

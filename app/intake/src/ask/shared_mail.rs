@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_base::time::Date;
+use muster_base::{names::spoken_name, time::Date};
 use muster_core::{
     brief::{Brief, page::BoardSummary},
     collect::asked::find_section,
@@ -23,7 +23,7 @@ use muster_model::{
 use muster_scoring::framework::Node;
 use muster_sync::format::request_book::{FormOutline, FormPart, Letter};
 
-use super::request::{RequestContext, RequestText, spoken_name};
+use super::request::{RequestContext, RequestText};
 use crate::form;
 
 /// Largest number of actions without an owner that the thanks name.
@@ -42,7 +42,6 @@ impl RequestContext<'_> {
         let mut paragraphs = vec![tr!("ask-hello-all").to_owned(), opening, link];
         paragraphs.extend(self.describe_due());
         paragraphs.push(self.describe_sections(form));
-        paragraphs.extend(form::has_tick(self.workspace, self.review).then(form::describe_tick));
         paragraphs.push(form::describe_readers(form.tool, self.review));
         paragraphs.push(format!("{}\n{}\n", tr!("ask-thanks"), self.sender()));
         RequestText { subject, body: paragraphs.join("\n\n") }

@@ -18,7 +18,6 @@ function createForm() {
       else form.addParagraphTextItem().setTitle(title);
       if (comment) form.addParagraphTextItem().setTitle(comment);
     }
-    if (CONTENT.tick) form.addCheckboxItem().setTitle(CONTENT.tick).setChoiceValues([CONTENT.yes]);
   }
   if (chooser) chooser.setChoices(ways);
   form.setPublished(true);

@@ -21,8 +21,6 @@ pub(super) fn write(form: &FormContent) -> String {
         "name": tr!("page-name"),
         "address": tr!("ask-form-address"),
         "section": form.has_choice().then(|| tr!("ask-form-section")),
-        "tick": form.tick,
-        "yes": tr!("brief-yes"),
         "link": tr!("ask-form-link"),
         "sections": sections.collect::<Value>(),
     });

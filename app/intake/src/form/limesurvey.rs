@@ -50,7 +50,7 @@ pub(super) fn write(form: &FormContent) -> String {
     }
     add(["G", "2", tr!("ask-sheet-name"), "1", "", ""]);
     let mut written = BTreeSet::new();
-    let mut codes = ["name", "email", "part", "unchanged"].map(str::to_owned).into();
+    let mut codes = ["name", "email", "part"].map(str::to_owned).into();
     let questions = form.sections.iter().flat_map(|(_, questions)| questions);
     for question in questions.filter(|it| written.insert(&it.reference)) {
         let shown: Vec<String> = sections()
@@ -68,11 +68,6 @@ pub(super) fn write(form: &FormContent) -> String {
         if let Some(comment) = &question.comment {
             add(["Q", "S", &format!("{code}comment"), &condition, comment, "N"]);
         }
-    }
-    if let Some(tick) = form.tick {
-        add(["Q", "L", "unchanged", "1", tick, "N"]);
-        add(["A", "0", "Y", "", tr!("brief-yes"), ""]);
-        add(["A", "0", "N", "", tr!("brief-no"), ""]);
     }
     // The sample must not end inside a character. Spaces before a heading are ignored.
     while file.len() > SAMPLE && !file.is_char_boundary(SAMPLE) {
@@ -125,7 +120,7 @@ mod tests {
                 comment: Some(text.clone()),
             };
             let sections = vec![(text.clone(), references.iter().map(question).collect())];
-            let file = write(&FormContent { title: text.clone(), description: text, sections, tick: None });
+            let file = write(&FormContent { title: text.clone(), description: text, sections });
             let has_markup = file.contains(['<', '{', '"']);
             prop_assert!(!has_markup && file.is_char_boundary(SAMPLE.min(file.len())));
             let rows: Vec<Vec<&str>> = file.lines().map(|it| it.split('\t').collect()).collect();

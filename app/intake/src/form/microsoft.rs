@@ -45,8 +45,7 @@ pub(super) fn write(form: &FormContent) -> Result<Vec<u8>, Advice> {
     // Notes give way if they would make the form too long.
     let all = form.sections.iter().flat_map(|(_, questions)| questions);
     let fields: usize = all.map(|it| 1 + usize::from(it.comment.is_some())).sum();
-    let ticks = if form.tick.is_some() { form.sections.len() } else { 0 };
-    let has_notes = document.fields + fields + ticks <= MAX_FIELDS;
+    let has_notes = document.fields + fields <= MAX_FIELDS;
     for (section, questions) in &form.sections {
         let mut suffix = String::new();
         if form.has_choice() {
@@ -60,9 +59,10 @@ pub(super) fn write(form: &FormContent) -> Result<Vec<u8>, Advice> {
                 document.add_field(&format!("{comment}{suffix}"), []);
             }
         }
-        if let Some(tick) = form.tick {
-            // A single choice couldn't be taken back.
-            document.add_field(&format!("{tick}{suffix}"), [tr!("brief-yes"), tr!("brief-no")]);
+        if form.has_choice() {
+            document
+                .paragraphs
+                .push(PlainParagraph::Heading(tr!("ask-form-stop", section = section)));
         }
     }
     if document.fields > MAX_FIELDS {

@@ -22,7 +22,7 @@ use crate::response::AnswerDoubt;
 use line_text::{LineText, OwnedLineText, words_of};
 pub(crate) use reply_line::EMPHASIS;
 use request_words::RequestWords;
-pub(crate) use statement::Statement;
+pub(crate) use statement::{Statement, strip_same};
 use subjects::SubjectIndex;
 
 /// A question as a mail asked it.
@@ -169,11 +169,16 @@ impl AskedQuestions {
     }
 
     fn read_answer(&self, question: usize, text: LineText<'_>) -> Option<ReplyAnswer> {
-        let text = text.without_leading(statement::SEPARATORS);
-        let statement::Reading { statement, comment, doubt } =
-            statement::read(text, self.get(question)?);
+        let rest = text.without_leading(statement::SEPARATORS);
+        let statement::Reading { statement, comment, mut doubt } =
+            statement::read(rest, self.get(question)?);
         let comment = comment.to_owned();
-        let words = text.typed().to_owned();
+        let mut words = rest.typed().to_owned();
+        // “-1” may mean one level less, while “T5 - 1” is level 1.
+        if text.before(rest).normalized().ends_with('-') && words.starts_with(char::is_numeric) {
+            words.insert(0, '-');
+            doubt.get_or_insert(AnswerDoubt::Unclear);
+        }
         Some(ReplyAnswer { question, statement, comment, words, doubt })
     }
 

@@ -26,7 +26,7 @@ use muster_model::{
     review::{GuestSource, ImportReplies, RecordAnswers},
     snapshot::{GuestHistory, Phase, Workspace, progress::Progress},
 };
-use muster_scoring::answer::{Answer, AnswerRoute, AnswerVersion, Recording};
+use muster_scoring::answer::{Answer, AnswerRoute, AnswerValue, AnswerVersion, Recording};
 use serde::Serialize;
 
 use super::{AnswerChoice, AnswerDoubt, ReceivedAnswer, ReceivedResponse, UnreadLine};
@@ -82,6 +82,8 @@ pub struct PreviewRow {
     pub answer: ReceivedAnswer,
     /// The answer that is currently recorded.
     pub before: Option<Answer>,
+    /// The same person's answer in the previous review.
+    pub last: Option<AnswerValue>,
     pub state: RowState,
 }
 
@@ -363,9 +365,17 @@ impl RecordedAnswers<'_> {
         if !response.context.keeps_rest {
             preview.rest = rest.extract_if(.., |it| it.repeats_last).count();
         }
-        let (answers, blank) = self.complete_answers(response, rest);
-        let blank_row = |answer| PreviewRow { answer, before: None, state: RowState::LeftOut };
-        preview.blank_rows = blank.into_iter().map(blank_row).collect();
+        let review = self.workspace.reviews.get(&response.review).zip(response.respondent);
+        let last = review.map_or_default(|(it, member)| last_answers(self.workspace, it, member));
+        let (answers, blank) = self.complete_answers(response, rest, &last);
+        let to_row = |answer: ReceivedAnswer, before, state| PreviewRow {
+            last: last.get(&answer.question).cloned(),
+            answer,
+            before,
+            state,
+        };
+        preview.blank_rows =
+            blank.into_iter().map(|it| to_row(it, None, RowState::LeftOut)).collect();
         for answer in answers {
             let before = self.answer(response, &answer.question);
             let Some((state, after)) = self.decide(response, &answer, before.as_ref()) else {
@@ -384,7 +394,7 @@ impl RecordedAnswers<'_> {
             preview.repeated += usize::from(
                 answer.repeats_last && matches!(state, RowState::Taken | RowState::Recorded),
             );
-            preview.rows.push(PreviewRow { answer, before, state });
+            preview.rows.push(to_row(answer, before, state));
         }
         if let (Some(member), None) = (response.respondent, preview.obstacle) {
             for change in &preview.changes {
@@ -521,6 +531,7 @@ impl RecordedAnswers<'_> {
         &self,
         response: &ReceivedResponse,
         rest: Vec<ReceivedAnswer>,
+        last: &BTreeMap<NodeId, AnswerValue>,
     ) -> (Vec<ReceivedAnswer>, Vec<ReceivedAnswer>) {
         let mut answers = response.answers.clone();
         let review = self.workspace.reviews.get(&response.review);
@@ -530,11 +541,10 @@ impl RecordedAnswers<'_> {
         else {
             return (answers, Vec::new());
         };
-        let last = last_answers(self.workspace, review, member);
         answers.extend(rest);
         for answer in answers.iter_mut().filter(|it| it.choice.is_none() && !it.repeats_last) {
             let id = answer.question.clone();
-            let Some((value, question)) = last.get(&id).zip(framework.node(&id)) else { continue };
+            let Some(value) = last.get(&id) else { continue };
             // Muster has filled in the sheet, so the words that came with it may be newer than the
             // cell.
             if response.route == AnswerRoute::Sheet
@@ -545,7 +555,7 @@ impl RecordedAnswers<'_> {
                 *answer = ReceivedAnswer::unclear(id, words);
                 answer.entry.note = note;
             }
-            answer.relate_to_last(value, framework.scale_of(question));
+            answer.relate_to_last(value);
         }
 
         let given: BTreeSet<&NodeId> = answers.iter().map(|it| &it.question).collect();

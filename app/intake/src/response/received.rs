@@ -6,6 +6,8 @@ use muster_formats::answers::sheet::AnswerEntry;
 use muster_scoring::{answer::AnswerValue, framework::Scale};
 use serde::Serialize;
 
+use crate::mail::reply::strip_same;
+
 /// Everything that a response says about one question.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ReceivedAnswer {
@@ -136,25 +138,30 @@ impl ReceivedAnswer {
         self.entry.value.clone().map_or_else(|| self.named_levels(scale), |it| vec![it])
     }
 
-    /// Takes last time's answer into account. An open line without a number offers it. A line that
-    /// begins with it and ends with another level, as in “3, now 4”, is open.
-    pub(super) fn relate_to_last(&mut self, last: &AnswerValue, scale: Option<&Scale>) {
-        let named = self.named_levels(scale);
-        let ending = self.note().trim_end_matches(['.', ')', '!']).rsplit(' ').next();
-        let ends_with_level =
-            ending.and_then(|it| scale?.level_by_number(it.parse().ok()?)).is_some();
-        match &self.entry.value {
-            None if self.doubt == Some(AnswerDoubt::Unclear)
-                && !self.words.contains(char::is_numeric) =>
-            {
-                self.entry.value = Some(last.clone());
-            }
-            Some(value) if value == last && named.len() > 1 && ends_with_level => {
-                self.entry.value = None;
-                self.doubt = Some(AnswerDoubt::Unclear);
-            }
-            Some(_) | None => {}
+    /// Takes last time's answer into account. “Same” is that answer, and any other open line without
+    /// a number offers it.
+    pub(super) fn relate_to_last(&mut self, last: &AnswerValue) {
+        let is_open = self.entry.value.is_none() && self.doubt == Some(AnswerDoubt::Unclear);
+        if is_open && let Some(note) = strip_same(&self.words) {
+            self.entry.value = Some(last.clone());
+            self.entry.note = Some(note).filter(|it| !it.is_empty());
+            self.doubt = None;
+        } else if is_open && !self.words.contains(char::is_numeric) {
+            self.entry.value = Some(last.clone());
         }
+    }
+
+    /// Returns whether it is more than a code and a level, so that a person has to read it.
+    pub(super) fn has_words(&self) -> bool {
+        let is_bare =
+            matches!(self.entry.value, Some(AnswerValue::Option(_) | AnswerValue::DontKnow));
+        !is_bare || self.doubt.is_some() || !self.note().is_empty()
+    }
+
+    /// Takes the answer `value` without the note that is recorded with it.
+    pub fn remove_note(&mut self, value: AnswerValue) {
+        self.choose(value);
+        self.entry.note = Some(String::new());
     }
 
     fn named_levels(&self, scale: Option<&Scale>) -> Vec<AnswerValue> {

@@ -51,56 +51,21 @@ impl RecordReplies {
         all.any(|it| it.respondent == response.respondent && it.is_same_reply(response))
     }
 
-    /// Returns the number of last time's answers that the sender of `response` has left open. Only
-    /// the user can tell whether their words mean that these still hold.
-    pub fn count_rest(&self, response: &ReceivedResponse) -> usize {
-        let all = self.answers.responses.iter();
-        all.filter(|it| it.response.lane() == response.lane()).map(|it| it.rest).sum()
-    }
-
-    /// Returns the replies of the people who have left none of last time's answers open.
+    /// Returns the replies that the user's one button records. A person's replies wait together
+    /// while any has unread words, or leaves last time's answers open without a decision.
     #[must_use]
-    pub fn without_undecided(&self) -> Self {
-        let undecided = self.answers.responses.iter().filter(|it| it.rest > 0);
-        let undecided: BTreeSet<_> = undecided.map(|it| it.response.lane()).collect();
-        self.select(|it| !undecided.contains(&it.lane()))
-    }
-
-    /// Returns these replies without those that have words but no answer, except the one that is
-    /// `in_view`. Recording would take them off the page unread.
-    #[must_use]
-    pub fn without_unread_words(&self, in_view: &ReceivedResponse) -> Self {
-        self.select(|it| {
-            let is_noted = it.context.notices.iter().any(|notice| notice.is_ticked);
-            it.has_answers() || it.context.remarks.is_empty() || is_noted || it == in_view
-        })
-    }
-
-    /// Returns all replies of the sender of `response`.
-    #[must_use]
-    pub fn of_sender(&self, response: &ReceivedResponse) -> Self {
-        self.select(|it| it.lane() == response.lane())
-    }
-
-    /// Returns these replies, completed with the answers from last time that they leave open.
-    #[must_use]
-    pub fn with_rest(&self, workspace: &Workspace, history: &GuestHistory, today: Date) -> Self {
-        let complete = |previewed: &PreviewedResponse| {
-            let mut response = previewed.response.clone();
-            if previewed.rest > 0 {
-                response.keep_rest();
-            }
-            response
+    pub fn ready(&self) -> Self {
+        let waits = |it: &PreviewedResponse| {
+            it.response.is_unread() || (it.rest > 0 && !it.response.context.awaits_more)
         };
-        let responses = self.answers.responses.iter().map(complete).collect();
-        Self { answers: IntakePreview::with_history(workspace, history, responses, today), ..*self }
-    }
-
-    /// Returns the replies of some people. Those of different people don't affect each other, so
-    /// the comparison holds.
-    fn select(&self, is_selected: impl Fn(&ReceivedResponse) -> bool) -> Self {
-        let selected = self.answers.responses.iter().filter(|it| is_selected(&it.response));
-        Self { answers: IntakePreview { responses: selected.cloned().collect() }, ..*self }
+        let all = &self.answers.responses;
+        let held: BTreeSet<_> =
+            all.iter().filter(|it| waits(it)).filter_map(|it| it.response.lane()).collect();
+        // The replies of different people don't affect each other, so the comparison holds.
+        let ready = all
+            .iter()
+            .filter(|it| !waits(it) && it.response.lane().is_none_or(|it| !held.contains(&it)));
+        Self { answers: IntakePreview { responses: ready.cloned().collect() }, ..*self }
     }
 }
 

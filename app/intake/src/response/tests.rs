@@ -248,7 +248,7 @@ fn one_number_a_separator_and_words_are_a_level_and_a_note() {
         ("S1：３，欠員。", "S1=3 (欠員。)"),
         ("S1 3 S2 1", "S1=3; S2=1"),
         ("S10 40 %, roughly", "S10=40 (roughly)"),
-        ("S1 3 we have a rota", "S1=3 (we have a rota)"),
+        ("S1 3 we have a rota", "S1~3 (we have a rota)"),
         ("S1 5, that is our target", "S1=5 (that is our target)"),
         ("S1 2, one day we hope to get there", "S1=2 (one day we hope to get there)"),
         ("S1: more or less 4", "S1? more or less 4"),
@@ -256,10 +256,10 @@ fn one_number_a_separator_and_words_are_a_level_and_a_note() {
             "S1: roughly 4\nS2: 4/5\nS3: ?\nS10: some 15%",
             "S1? roughly 4; S2? 4/5; S3~unknown; S10~15",
         ),
-        ("S1 3, only 2 posts are filled", "S1=3 (only 2 posts are filled)"),
-        ("S1 4 (was 3)", "S1=4 ((was 3))"),
+        ("S1 3, only 2 posts are filled", "S1? 3, only 2 posts are filled"),
+        ("S1 4 (was 3)", "S1? 4 (was 3)"),
         ("S1: [JN] 2\nS2: Antwort: 4\nS3: 2/5", "S1=2; S2=4; S3=2"),
-        ("S1 3 we have vacancies", "S1=3 (we have vacancies)"),
+        ("S1 3 we have vacancies", "S1~3 (we have vacancies)"),
         ("The only change is S2: 4", "S2=4"),
         ("S1\n> see S2 and S3\n1", "S1~1"),
         ("Sorry, S2 should be 2 not 1", "S2? Sorry, S2 should be 2 not 1"),
@@ -398,7 +398,7 @@ proptest! {
     fn no_reason_costs_an_answer_its_level(
         level in 1_usize..=5,
         separator in "(, |; |: | - | – |\\. )",
-        reason in "((no|not|but|only|kein|aber|2021|2FA|24/7|see S3 too|why\\?|yes,) ){0,30}so",
+        reason in "((no|not|but|only|kein|aber|2021|2FA|see S3 too|why\\?|yes,) ){0,30}so",
     ) {
         thread_local! {
             static QUESTIONS: AskedQuestions = question_text::prepare_questions(&framework::shipped_framework("five-dimensions").unwrap());

@@ -3,7 +3,7 @@
 //! notes.
 
 use muster_base::{ids::MemberId, names::printable_lines};
-use muster_core::collect::participation::waiting_lines;
+use muster_core::collect::participation::{MAX_LINE, waiting_lines};
 use muster_model::{
     content::free_text::{LineTopic, UnclearLine},
     snapshot::{Review, Workspace},
@@ -15,9 +15,6 @@ use muster_scoring::{
 use muster_system::local_time;
 
 use super::{ReceivedAnswer, ReceivedResponse, ResponseContext};
-
-/// Maximum length of a line that is kept, in characters.
-const MAX_LINE: usize = 2000;
 
 /// Returns the waiting lines about the questions of `review`, as the replies that they came in.
 pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedResponse> {

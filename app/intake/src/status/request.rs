@@ -5,6 +5,7 @@ use std::sync::Arc;
 use itertools::Itertools as _;
 use muster_base::{
     ids::{EnvelopeId, MemberId, ReviewId},
+    names::spoken_name,
     time::Date,
 };
 use muster_core::{
@@ -32,7 +33,7 @@ use super::{figure_of, find_action, is_owned_by, planning_assessment};
 use crate::{
     ask::{
         AskTarget, RequestsWritten, describe_wrong_address, outbox,
-        request::{RequestContext, RequestText, spoken_name},
+        request::{RequestContext, RequestText},
         shared_mail::describe_due,
     },
     mail::outgoing::OutgoingMail,

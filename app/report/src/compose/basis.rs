@@ -2,7 +2,8 @@
 //! and the signatures.
 
 use muster_core::{
-    brief::{Brief, BriefCheck, Statement, Topic, method_label, to_lines},
+    brief::{Brief, Statement, Topic, to_lines},
+    finding::{BriefCheck, method_label},
     text::{
         i18n::tr,
         labels::{self, join_filled},

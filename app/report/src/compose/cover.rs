@@ -2,7 +2,7 @@
 
 use muster_core::{
     brief::Topic,
-    result::{sign_off::SignOffRowState, version::ReportStanding},
+    result::version::ReportStanding,
     text::{
         i18n::tr,
         labels::{self, join_filled},
@@ -25,19 +25,9 @@ pub(super) fn compose_cover(facts: &ReportFacts) -> Cover {
         pair(tr!("reports-framework"), &shorten(&facts.framework.title, MAX_FACT)),
         pair(tr!("brief-prepared-by"), &shorten(&review.prepared_by, MAX_FACT)),
     ];
-    if facts.sign_off.complete {
-        let names: Vec<&str> = facts
-            .sign_off
-            .people
-            .iter()
-            .filter(|it| it.state == SignOffRowState::Signed)
-            .map(|it| it.name.as_str())
-            .collect();
-        let names = (names.len() <= MAX_SIGNERS).then(|| names.join("\n"));
-        let label =
-            if is_update { tr!("reports-ratings-signed-by") } else { tr!("reports-signed-by") };
-        pairs.extend(names.map(|it| pair(label, &it)));
-    }
+    let names = facts.sign_off.names();
+    let label = if is_update { tr!("reports-ratings-signed-by") } else { tr!("reports-signed-by") };
+    pairs.extend((names.len() <= MAX_SIGNERS).then(|| pair(label, &names.join("\n"))));
     pairs.retain(|(_, value)| !value.is_empty());
     let [result, remark] = describe_result(facts).unwrap_or_default();
     Cover {

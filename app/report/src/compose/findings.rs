@@ -1,8 +1,9 @@
 //! The findings in full, the worst first and the fixed ones last, and then how the score has moved.
 
 use muster_core::{
-    brief::{BriefCheck, TrendPoint, method_label},
+    brief::TrendPoint,
     charts::trend::{TrendReview, draw_trend},
+    finding::{BriefCheck, method_label},
     plan::{PlanAction, PlanFinding, PlanView},
     text::{
         i18n::tr,

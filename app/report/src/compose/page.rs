@@ -2,7 +2,7 @@
 
 use muster_core::{
     brief::Brief,
-    result::{sign_off::SignOffRowState, version::ReportStanding},
+    result::version::ReportStanding,
     text::{day::format_near_day, i18n::tr, labels},
 };
 
@@ -20,16 +20,11 @@ pub(super) fn compose_page(facts: &ReportFacts) -> PrintedPage {
     } else {
         &facts.assessment.scope
     };
+    let day = facts.name_version().unwrap_or_else(|| labels::format_day(facts.plan.day));
     let frame = PageFrame {
         head: [
             join_filled(&[&facts.workspace, subject], " · "),
-            join_filled(
-                &[
-                    &facts.review.marking,
-                    &facts.name_version().unwrap_or_else(|| labels::format_day(facts.plan.day)),
-                ],
-                " · ",
-            ),
+            join_filled(&[&facts.review.marking, &day], " · "),
         ],
         notice: join_filled(
             &[&status_notice(facts).unwrap_or_default(), sealed, &recalculation],
@@ -63,12 +58,7 @@ pub(super) fn explain_missing_result(facts: &ReportFacts) -> &'static str {
 /// leaves unsigned.
 pub(super) fn describe_signatures(facts: &ReportFacts) -> String {
     let author = &facts.review.prepared_by;
-    let signed = facts
-        .sign_off
-        .people
-        .iter()
-        .filter(|it| facts.sign_off.complete && it.state == SignOffRowState::Signed);
-    let names: Vec<&str> = signed.map(|it| it.name.as_str()).collect();
+    let names = facts.sign_off.names();
     let prepared = (!author.is_empty() && !names.contains(&author.as_str()))
         .then(|| tr!("brief-prepared-by-name", name = author));
     let joined = labels::join_names(&names);

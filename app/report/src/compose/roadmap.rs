@@ -1,14 +1,16 @@
-//! The roadmap: first what can hurt most, then what the next tier needs, then the next few gaps,
-//! and the routines.
+//! The roadmap: first what can hurt most, then what a certificate and the next tier need, then the
+//! next few gaps, and the routines.
 //!
 //! **Invariant:** it has every open finding and action once. Of the steps that no one has planned
 //! it has the first few, and counts the others.
 
-use std::{cmp::Reverse, collections::BTreeSet};
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::ids::NodeId;
 use muster_core::{
-    brief::{Brief, Step, suggest_fix},
+    brief::{Brief, Step},
+    finding::suggest_fix,
     plan::{PlanAction, PlanFinding, PlanRoutine, PlanView, RoutineRun},
     text::{
         i18n::tr,
@@ -42,9 +44,10 @@ pub(super) fn compose_roadmap(facts: &ReportFacts) -> Vec<Block> {
     let plan = &facts.plan;
     let brief = facts.brief.as_ref();
     let next_tier = brief.and_then(|it| it.explanation.next_tier.as_ref());
-    let [urgent, for_tier, later] = sort_into_phases(facts);
+    let [urgent, clauses, for_tier, later] = sort_into_phases(facts);
     let mut out = Vec::new();
     out.extend(urgent.compose(plan, tr!("reports-phase-urgent"), MAX_URGENT));
+    out.extend(clauses.compose(plan, tr!("reports-phase-clauses"), usize::MAX));
     if let Some(tier) = next_tier {
         let heading = if out.is_empty() {
             tr!("reports-phase-tier-first", tier = tier)
@@ -68,54 +71,50 @@ pub(super) fn compose_roadmap(facts: &ReportFacts) -> Vec<Block> {
     out
 }
 
-fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 3] {
-    let [mut urgent, mut for_tier, mut later] = <[Phase<'_>; 3]>::default();
+fn sort_into_phases(facts: &ReportFacts) -> [Phase<'_>; 4] {
+    let [urgent, clauses, for_tier, later] = [0, 1, 2, 3];
+    let mut phases = BTreeMap::<u8, Phase<'_>>::new();
     let gaps = facts.brief.as_ref().map_or(&[][..], |it| &it.page.gaps.all);
     let steps = facts.brief.as_ref().map_or_default(steps_to_tier);
-    let is_step = |question: &NodeId| steps.iter().any(|it| it.question == *question);
+    let severity_of = |id: &NodeId| gaps.iter().find(|it| it.question == *id).map(|it| it.severity);
+    // Planned or not, a piece of work is in the same phase.
+    let phase_of = |severity, question: Option<&NodeId>| match question {
+        _ if severity >= Some(Severity::High) => urgent,
+        Some(id) if facts.full_framework.node(id).is_some_and(Node::is_clause) => clauses,
+        Some(id) if steps.iter().any(|it| it.question == *id) => for_tier,
+        Some(_) | None => later,
+    };
     let mut listed = BTreeSet::new();
     for row in &facts.plan.findings {
         let finding = &row.finding;
-        let phase = match finding.state {
-            FindingState::Open if finding.severity >= Severity::High => &mut urgent,
-            FindingState::Open if finding.questions.iter().any(is_step) => &mut for_tier,
-            FindingState::Open | FindingState::Accepted | FindingState::Fixed => &mut later,
-        };
-        phase.planned.extend(finding_rows(row));
+        let questions = finding.questions.iter().map(Some).chain([None]);
+        let first = questions.map(|it| phase_of(Some(finding.severity), it)).min();
+        let phase = first.filter(|_| finding.state.is_open()).unwrap_or(later);
+        phases.entry(phase).or_default().planned.extend(finding_rows(row));
         if finding.state != FindingState::Fixed {
             listed.extend(&finding.questions);
         }
     }
     // An action that was planned for a subject takes the place of its suggestion.
     for action in facts.plan.other_actions.iter().filter(|it| it.is_open()) {
-        let gap = gaps.iter().find(|it| Some(&it.question) == action.node.as_ref());
-        let severity = gap.map(|it| it.severity);
-        let phase = if severity >= Some(Severity::High) {
-            &mut urgent
-        } else if action.node.as_ref().is_some_and(is_step) {
-            &mut for_tier
-        } else {
-            &mut later
-        };
-        phase.planned.push(WorkRow { severity, ..WorkRow::of_action(action) });
+        let severity = action.node.as_ref().and_then(severity_of);
+        let row = WorkRow { severity, ..WorkRow::of_action(action) };
+        phases.entry(phase_of(severity, action.node.as_ref())).or_default().planned.push(row);
         listed.extend(&action.node);
     }
-    // No certificate is issued while a clause is open.
-    let is_clause = |id| facts.full_framework.node(id).is_some_and(Node::is_clause);
-    for gap in gaps.iter().filter(|it| it.severity >= Severity::High || is_clause(&it.question)) {
-        if listed.insert(&gap.question) {
-            urgent.suggested.extend(gap_row(facts, gap));
+    for gap in gaps {
+        let phase = phase_of(Some(gap.severity), Some(&gap.question));
+        if phase != for_tier && listed.insert(&gap.question) {
+            phases.entry(phase).or_default().suggested.extend(gap_row(facts, gap));
         }
     }
     for step in steps.iter().filter(|it| listed.insert(&it.question)) {
-        let severity = gaps.iter().find(|it| it.question == step.question).map(|it| it.severity);
         let subject = facts.values.iter().find(|it| it.id == step.question);
         let subject = subject.map_or(&step.title, |it| &it.subject);
-        for_tier.suggested.push(step_row(severity, &step.fix, subject));
+        let row = step_row(severity_of(&step.question), &step.fix, subject);
+        phases.entry(for_tier).or_default().suggested.push(row);
     }
-    let other_gaps = gaps.iter().filter(|it| !listed.contains(&it.question));
-    later.suggested.extend(other_gaps.filter_map(|it| gap_row(facts, it)));
-    [urgent, for_tier, later]
+    [urgent, clauses, for_tier, later].map(|it| phases.remove(&it).unwrap_or_default())
 }
 
 /// Returns the steps to the next tier, except those that were taken since the rating.

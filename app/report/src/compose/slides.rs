@@ -17,7 +17,15 @@ use super::{
     page::{describe_signatures, explain_missing_result},
     review_facts, status_notice, subtitle, title,
 };
-use crate::{options::ReportOptions, page::{PrintedRow, print_essentials, print_total}, slides::{charts::holds_summary, deck::{DecisionSlide, ScoreSlide, Slide, SlideContent, SlideDeck}, rows::split_rows}};
+use crate::{
+    options::ReportOptions,
+    page::{PrintedRow, print_essentials, print_total},
+    slides::{
+        charts::holds_summary,
+        deck::{DecisionSlide, ScoreSlide, Slide, SlideContent, SlideDeck},
+        rows::split_rows,
+    },
+};
 
 /// Maximum number of dimensions in the chart.
 const MAX_DIMENSIONS: usize = 20;
@@ -109,7 +117,9 @@ fn slide_without_result(facts: &ReportFacts) -> Slide {
 /// the tier.
 fn score_slides(facts: &ReportFacts, brief: &Brief) -> Vec<Slide> {
     let page = &brief.page;
-    let sealed = facts.seal_notice.as_ref().map(|it| format!("{}.", it.headline));
+    let sealed = facts.seal_notice.as_ref().map_or_default(|it| format!("{}.", it.headline));
+    let grounds =
+        brief.say(&[Topic::Silence, Topic::Judgements, Topic::Uncompared, Topic::Reservation]);
     let mut chart = brief.chart();
     let mut notes = [
         vec![brief.lead(), brief.say(&Topic::FOOTNOTE)],
@@ -143,14 +153,7 @@ fn score_slides(facts: &ReportFacts, brief: &Brief) -> Vec<Slide> {
             change: page.standing.change.clone(),
             essentials: print_essentials(&page.essentials),
         })),
-        footnote: join_filled(
-            &[
-                &sealed.unwrap_or_default(),
-                &brief.say(&[Topic::Silence, Topic::Judgements, Topic::Uncompared, Topic::Reservation]),
-                &cut.unwrap_or_default(),
-            ],
-            " ",
-        ),
+        footnote: join_filled(&[&sealed, &grounds, &cut.unwrap_or_default()], " "),
         notes,
     };
     let summary =
@@ -219,6 +222,8 @@ fn decision_slide(facts: &ReportFacts, brief: &Brief) -> Option<Slide> {
         return None;
     }
     let (bands, share) = brief.overall.scale().unzip();
+    let clauses = brief.say(&[Topic::Clauses]);
+    let lines = [page.headline.clone(), clauses, page.status.clone(), print_total(brief)];
     Some(Slide {
         topic: tr!("slides-conclusion"),
         title: tr!("brief-request").to_owned(),
@@ -226,11 +231,7 @@ fn decision_slide(facts: &ReportFacts, brief: &Brief) -> Option<Slide> {
             request: brief.decision().to_owned(),
             bands: bands.unwrap_or_default(),
             score: share.map(|it| (it, page.standing.score.clone())),
-            facts: [&page.headline, &brief.say(&[Topic::Clauses]), &page.status, &print_total(brief)]
-                .into_iter()
-                .filter(|it| !it.is_empty())
-                .cloned()
-                .collect(),
+            facts: lines.into_iter().filter(|it| !it.is_empty()).collect(),
         }),
         footnote: describe_signatures(facts),
         notes: Vec::new(),

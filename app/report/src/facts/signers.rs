@@ -30,6 +30,14 @@ pub(crate) struct SignerFacts {
     pub fingerprint: String,
 }
 
+impl Signers {
+    /// Returns the names of the signers, once all have signed.
+    pub(crate) fn names(&self) -> Vec<&str> {
+        let signed = self.people.iter().filter(|it| it.state == SignOffRowState::Signed);
+        signed.filter(|_| self.complete).map(|it| it.name.as_str()).collect()
+    }
+}
+
 pub(super) fn gather_signers(source: ReportSource<'_>) -> Signers {
     let ReportSource { workspace, review, .. } = source;
     let sign_off = workspace.sign_off(review.id);

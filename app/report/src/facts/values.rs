@@ -2,7 +2,7 @@
 
 use muster_base::{exact::Exact, ids::NodeId};
 use muster_core::{
-    brief::source_numbers,
+    finding::source_numbers,
     people::assignment::LeftOut,
     result::justifications::justification,
     text::{i18n::tr, labels},

@@ -1,7 +1,7 @@
 //! The table of a package: each question with its rating, its checks and its files.
 
 use muster_base::ids::NodeId;
-use muster_core::{brief::method_label, text::i18n::tr};
+use muster_core::{finding::method_label, text::i18n::tr};
 
 use super::{EntryKey, PackageContents, PackageEntry, checks_by_question};
 use crate::{

@@ -1,7 +1,7 @@
 //! The findings of the series in today's state.
 
 use muster_base::{ids::ActionId, time::Date};
-use muster_core::{brief::BriefFinding, plan::PlanFinding};
+use muster_core::{finding::BriefFinding, plan::PlanFinding};
 use serde::Serialize;
 
 /// A finding with the links to its actions.

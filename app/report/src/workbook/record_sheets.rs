@@ -1,7 +1,8 @@
 //! The sheets of the record. Each holds one kind of data, and none repeats another.
 
 use muster_core::{
-    brief::{Figure, method_label},
+    brief::Figure,
+    finding::method_label,
     text::{i18n::tr, labels},
 };
 use muster_formats::answers::sheet::find_option;

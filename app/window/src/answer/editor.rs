@@ -405,7 +405,6 @@ fn draw_answer_field(
             let picked = ui
                 .add_enabled_ui(is_editable, |ui| level_list::show(ui, &shown, chosen, None))
                 .inner;
-            text::optional(ui, text::small, &question.card.level_note);
             if let Some(index) = picked {
                 fields.reason = None;
                 choose::choose_level(question, cx, index);

@@ -5,7 +5,7 @@ use muster_base::ids::WorkspaceId;
 use muster_core::{collect::late, people::join::joined, text::news};
 use muster_sync::node::state::NodeState;
 
-/// Most sentences shown at once. The other events are listed under Messages.
+/// Most sentences shown at once. The history has the other events.
 const MAX_LISTED: usize = 3;
 
 /// Returns sentences about the differences between two states of the node, at most [`MAX_LISTED`]

@@ -147,10 +147,6 @@ impl App {
             }
             WindowCommand::Find => self.run_now(ctx, WindowCommand::Palette, now),
             WindowCommand::Help => self.toggle(Overlay::Help),
-            WindowCommand::Messages => {
-                self.toggle(Overlay::Messages);
-                self.state.toasts.mark_read();
-            }
             WindowCommand::Details => self.state.details = !self.state.details,
             WindowCommand::Undo => self.take_undo_step(UndoDirection::Undo, now),
             WindowCommand::Redo => self.take_undo_step(UndoDirection::Redo, now),

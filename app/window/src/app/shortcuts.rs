@@ -56,10 +56,7 @@ pub(super) fn handle_keys(
                 | WindowCommand::NormalSize
         );
         // The shortcut that opens an overlay also closes it.
-        let toggles_overlay = matches!(
-            command,
-            WindowCommand::Palette | WindowCommand::Help | WindowCommand::Messages
-        );
+        let toggles_overlay = matches!(command, WindowCommand::Palette | WindowCommand::Help);
         let is_allowed = is_always_allowed
             || !behind_dialog
             || (toggles_overlay && state.overlay != Overlay::None);

@@ -1,12 +1,13 @@
-//! The dialog that adds people from a list. Those who answer in Muster are invited; the others
-//! become guests.
+//! The page that adds people from a list, in the place of Collect. Those who answer in Muster are
+//! invited; the others become guests, and are asked next.
 
 mod row;
 mod rows;
 
 use egui::Ui;
-use muster_base::ids::InviteId;
+use muster_base::{ids::InviteId, names::is_same_name};
 use muster_core::{
+    navigation::screen::Screen,
     people::{
         add_people::{AddPeople, KnownPeople},
         team,
@@ -21,7 +22,6 @@ use muster_model::{
     control::op::Role,
     people::{
         AddGuests, CreateTicket, Invitee,
-        area::Area,
         sharing::{OwnShare, Shares},
     },
     rights::Permission,
@@ -34,35 +34,37 @@ use muster_sync::node::state::SyncedWorkspace;
 use self::{row::AreaChoices, rows::ListView};
 use super::{
     PageState,
+    ask::{self, data::RequestMedium},
     data::{GUEST_ROUTES, route_label},
     invite,
 };
 use crate::{
+    command::Effect,
     page::{PageContext, ShownReview, cautions, names},
     task::case_advice,
     theme,
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        field, picker, popup, text,
+        field, layout, picker, popup, text,
     },
 };
 
 /// Roles that can be given, the usual one first.
 const ROLES: [Role; 4] = [Role::Respondent, Role::Facilitator, Role::Owner, Role::Observer];
 
-/// Width of the dialog, unless its rows need more.
-const WIDTH: f32 = 760.0;
 /// Most people whom the sentence about missing areas names.
 const MAX_NAMED: usize = 3;
 
-/// The dialog, while it is open.
+/// The page, while it is open.
 #[derive(Debug, Default)]
-pub(super) struct AddState {
+pub(crate) struct AddState {
     form: Option<AddForm>,
+    /// Names of the guests to ask, once they are added and their colleagues are invited.
+    to_ask: Vec<String>,
 }
 
-/// Input of the dialog.
+/// Input of the page.
 #[derive(Debug)]
 struct AddForm {
     list: rows::PeopleList,
@@ -70,9 +72,8 @@ struct AddForm {
     own_share: Option<OwnShare>,
     /// The user's email address for the invitations; `None` until its field is drawn.
     own_address: Option<String>,
-    /// Height of the choices and fields below the rows in the last frame. The rows leave room for
-    /// them.
-    height_below: f32,
+    /// Reason why the names of the user and the organisation were incomplete in the last frame.
+    missing_name: Option<&'static str>,
 }
 
 impl AddForm {
@@ -134,7 +135,7 @@ impl AddState {
             list: rows::PeopleList::new(),
             own_share: None,
             own_address: None,
-            height_below: 0.0,
+            missing_name: None,
         });
     }
 
@@ -144,53 +145,67 @@ impl AddState {
 }
 
 pub(crate) fn open(cx: &mut PageContext<'_, PageState>) {
-    cx.page_state.page.add.open();
+    if cx.page_state.page.add.form.is_none() {
+        cx.page_state.page.add.open();
+    }
+    cx.push_effect(Effect::Go(Screen::Collect));
 }
 
-/// Draws the dialog while it is open. It keeps its input, hidden, until the invitations are made.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
-    if cx.page_state.invite.is_open() {
-        if cx.page_state.page.add.form.is_some() {
-            dialog::mark_unsaved_text(ui);
-        }
-        return;
+/// Returns whether the page takes the place of Collect.
+pub(super) fn is_open(cx: &PageContext<'_, PageState>) -> bool {
+    cx.page_state.page.add.form.is_some()
+}
+
+/// Opens the requests to the guests who were just added, whatever page is shown.
+pub(crate) fn ask_added(ui: &Ui, cx: &mut PageContext<'_, PageState>) {
+    let AddState { form, to_ask } = &cx.page_state.page.add;
+    if form.as_ref().is_some_and(|it| !it.list.is_empty()) {
+        dialog::mark_unsaved_text(ui);
     }
-    let Some(synced) = cx.synced_workspace() else { return };
+    let is_due = !to_ask.is_empty() && form.is_none() && !cx.page_state.invite.is_open();
+    let Some(workspace) = cx.workspace().filter(|_| is_due) else { return };
+    let find = |name: &String| {
+        let mut members = workspace.members.values();
+        Some(members.find(|it| it.removed.is_none() && is_same_name(&it.name, name))?.id)
+    };
+    if let Some(guests) = to_ask.iter().map(find).collect() {
+        cx.page_state.page.add.to_ask.clear();
+        ask::begin(ui.ctx(), cx, RequestMedium::Mails, guests);
+    }
+}
+
+/// Draws the page. It keeps its input until the invitations are made.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
     let Some(mut form) = cx.page_state.page.add.form.take() else { return };
     // The areas and times are those that hold once the people are added.
     let review = cx.review().map(|it| synced.workspace.as_team_review(it));
     let shown = cx.shown().zip(review.as_ref()).map(|(it, review)| ShownReview { review, ..it });
     let choices = shown.and_then(AreaChoices::new);
-    // The scroll bars take some of the width.
-    let width = choices.as_ref().map_or(WIDTH, |it| (it.one_line_width(ui) + theme::XL).max(WIDTH));
-    let result = dialog::show(ui, tr!("collect-add"), width, |ui| {
-        let (is_confirmed, additions) = draw_form(ui, cx, synced, &mut form, choices.as_ref());
-        Some(if is_confirmed? { additions } else { None })
-    });
-    match result {
+    let draw = |ui: &mut Ui| draw_form(ui, cx, synced, &mut form, choices.as_ref());
+    match layout::column(ui, theme::WIDE, draw) {
         DialogResult::Open => cx.page_state.page.add.form = Some(form),
-        DialogResult::Dismissed | DialogResult::With(None) => {}
-        DialogResult::With(Some(additions)) if additions.invitations.is_empty() => {
+        DialogResult::Dismissed => cx.page_state.page.add.to_ask.clear(),
+        DialogResult::With(additions) if additions.invitations.is_empty() => {
             let renames = names::confirm(cx);
             cx.run(AddPeople::new(&synced.workspace, additions.guests, renames));
         }
-        DialogResult::With(Some(additions)) => {
+        DialogResult::With(additions) => {
             save_own_address(cx, &form);
             cx.page_state.page.add.form = Some(form);
+            invite::way::confirm(cx, synced);
             begin_inviting(cx, additions);
         }
     }
 }
 
-/// Draws the dialog's content. Returns the button that was pressed, and the changes if they are
-/// valid.
+/// Draws the content. Returns the changes once the user has confirmed them.
 fn draw_form(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
     synced: &SyncedWorkspace,
     form: &mut AddForm,
     choices: Option<&AreaChoices<'_>>,
-) -> (Option<bool>, Option<Additions>) {
+) -> DialogResult<Additions> {
     let workspace = &synced.workspace;
     let user = Contact {
         name: cx.shared.names.own_name().to_owned(),
@@ -203,43 +218,59 @@ fn draw_form(
     if !has_routes {
         form.list.set_route(None);
     }
-    let growth = cx.review().and_then(|it| team::describe_growth(workspace, it));
-    dialog::head(ui, tr!("collect-add"), &growth.map_or_default(|it| format!("{it}.")));
-    let missing_name = dialog::scrolled_within(ui, |ui, height| {
-        let (_, shares) = form.share_out(cx, workspace, &known);
-        let view = ListView { known: &known, choices, shares: &shares, has_routes };
-        let rows_end = form.list.ui(ui, view, height - form.height_below - theme::XS);
-        let missing_name = draw_below_rows(ui, cx, workspace, form, view);
-        let below = ui.cursor().top() - rows_end;
-        if (below - form.height_below).abs() > 1.0 {
-            form.height_below = below;
-            ui.ctx().request_repaint();
-        }
-        missing_name
-    });
     let count = form.list.new_rows(&known).count();
+    let invites = count > 0 && form.list.uses_route(&known, None);
     let additions = prepare_additions(cx, workspace, form, &known);
     let open = choices.and_then(|it| form.describe_open(&known, it));
-    let are_all_known = count == 0 && !form.list.is_empty();
-    let problem = are_all_known
+    let problem = (count == 0 && !form.list.is_empty())
         .then_some(tr!("collect-add-none-new"))
         .or(additions.as_ref().err().map(String::as_str))
         .or(open.as_deref())
-        .or(missing_name);
-    // The line keeps its height, so that the button stays in place while the user types.
-    ui.vertical(|ui| {
-        ui.set_min_height(theme::XL);
-        text::optional(ui, text::muted, problem.filter(|_| count > 0).unwrap_or_default());
+        .or(form.missing_name)
+        .or(invite::way::find_problem(cx, synced).filter(|_| invites));
+    let written_to = form.list.new_rows(&known).filter(|it| it.is_written_to());
+    let mut to_ask: Vec<_> =
+        written_to.map(|it| it.person.contact.name.trim().to_owned()).collect();
+    let mut pressed = None;
+    layout::title_with_controls(ui, tr!("collect-add"), |ui| {
+        // Enter ends a line of the list, and must not give consent to syncing.
+        let press = |ui: &mut Ui, button: Button<'_>| {
+            button.ignores_enter().why_not(cx.read_only().or(problem)).ui(ui).clicked()
+        };
+        if Button::secondary(tr!("widgets-cancel")).ignores_enter().ui(ui).clicked() {
+            pressed = Some(false);
+        }
+        let only = tr!("collect-add-now", n = count.max(1));
+        let style = if to_ask.is_empty() { Button::primary } else { Button::secondary };
+        let asks = !to_ask.is_empty();
+        if press(ui, style(&only)) {
+            to_ask.clear();
+            pressed = Some(true);
+        }
+        if asks && press(ui, Button::primary(tr!("collect-add-and-ask"))) {
+            pressed = Some(true);
+        }
     });
+    form.list.draw_field(ui);
+    let (_, shares) = form.share_out(cx, workspace, &known);
+    let view = ListView { known: &known, choices, shares: &shares, has_routes };
+    draw_choices_for_all(ui, workspace, &mut form.list, view, problem.filter(|_| count > 0));
+    form.list.draw_rows(ui, view);
+    form.missing_name = draw_below_rows(ui, cx, workspace, form, view);
+    if invites {
+        invite::way::draw_on_page(ui, cx, synced);
+    }
+    let growth = cx.review().and_then(|it| team::describe_growth(workspace, it));
+    text::optional(ui, text::muted, &growth.map_or_default(|it| format!("{it}.")));
     if let Ok(additions) = &additions {
         cautions::draw_doubts(ui, workspace, &[], &additions.doubts);
     }
-    let label = tr!("collect-add-now", n = count.max(1));
-    let confirm = Button::primary(&label).why_not(cx.read_only().or(problem));
-    (dialog::confirm(ui, confirm), additions.ok())
+    let Some(is_confirmed) = pressed else { return DialogResult::Open };
+    cx.page_state.page.add.to_ask = to_ask;
+    additions.ok().filter(|_| is_confirmed).map_or(DialogResult::Dismissed, DialogResult::With)
 }
 
-/// Draws the user's share, the choices for all rows, and the user's own details. Returns the reason
+/// Draws the user's share and own details. Returns the reason
 /// if a name is missing.
 fn draw_below_rows(
     ui: &mut Ui,
@@ -259,7 +290,6 @@ fn draw_below_rows(
         let kept = further.filter(|it| *it == current);
         form.own_share = chosen.or(kept).or(form.own_share);
     }
-    draw_choices_for_all(ui, workspace, &mut form.list, view);
     let invites = form.list.uses_route(known, None);
     if invites && workspace.invites.is_empty() {
         text::small(ui, tr!("collect-add-sees-results"));
@@ -330,17 +360,18 @@ fn save_own_address(cx: &mut PageContext<'_, PageState>, form: &AddForm) {
     }
 }
 
-/// Draws the way of answering of all rows, the role of those who are invited, and the link that
-/// gives the rest an area.
+/// Draws the way of answering of all rows, the role of those who are invited, and the `problem`
+/// that keeps them from being added.
 fn draw_choices_for_all(
     ui: &mut Ui,
     workspace: &Workspace,
     list: &mut rows::PeopleList,
     view: ListView<'_>,
+    problem: Option<&str>,
 ) {
     let name = tr!("collect-add-way");
-    text::caption(ui, if view.has_routes { name } else { tr!("collect-add-role") });
     ui.horizontal_wrapped(|ui| {
+        text::muted(ui, if view.has_routes { name } else { tr!("collect-add-role") });
         if view.has_routes {
             let routes: Vec<_> = [None].into_iter().chain(GUEST_ROUTES.map(Some)).collect();
             let labels: Vec<_> = routes.iter().copied().map(route_label).collect();
@@ -368,28 +399,8 @@ fn draw_choices_for_all(
                 }
             });
         }
-        if let Some(choices) = view.choices {
-            offer_other(ui, list, view.known, &choices.areas);
-        }
+        text::optional(ui, text::small_line, problem.unwrap_or_default());
     });
-    ui.add_space(theme::XS);
-}
-
-/// Offers Other for the rest. That needs a row with an area first, or one click would give all of a
-/// team three questions.
-fn offer_other(ui: &mut Ui, list: &mut rows::PeopleList, known: &KnownPeople, areas: &[Area]) {
-    let (open, chosen) = list.find_open(known, areas);
-    if open.is_empty() || chosen == 0 || !areas.contains(&Area::Other) {
-        return;
-    }
-    let link = Button::link(tr!("collect-add-other"));
-    if link.width(ui) > ui.available_size_before_wrap().x {
-        ui.end_row();
-    }
-    ui.add_space((ui.available_size_before_wrap().x - link.width(ui) - theme::S).max(0.0));
-    if link.ui(ui).clicked() {
-        list.choose_other(areas);
-    }
 }
 
 /// Adds the recipient of an invitation as a guest who answers by `route`, and revokes the

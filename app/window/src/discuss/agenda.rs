@@ -178,16 +178,10 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, question: &Curren
     }
     ui.spacing_mut().item_spacing.y = 0.0;
     let current = rows.iter().position(|it| it.id == question.card.id).zip(Some(&question.card.id));
-    // The sentence about the other questions takes the place of a last row.
-    let listed = QuestionRows { height: ROW_HEIGHT, count: rows.len() + 1, current };
+    let listed = QuestionRows { height: ROW_HEIGHT, count: rows.len(), current };
     let mut scroll = std::mem::take(&mut cx.page_state.page.scroll);
     scroll.show(ui, listed, |ui, range| {
-        for index in range {
-            let Some(row) = rows.get(index) else {
-                let frame = egui::Frame::new().inner_margin(8);
-                frame.show(ui, |ui| text::small(ui, &agenda.unlisted));
-                continue;
-            };
+        for row in rows.get(range).unwrap_or_default() {
             let place = AgreePlace { question: row.id.clone(), ..question.place.clone() };
             let is_current = row.id == question.card.id;
             let is_begun = has_unsaved_input(cx, &place);

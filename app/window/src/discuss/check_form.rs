@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use egui::Ui;
 use muster_base::ids::{CheckId, NodeId, OptionId, ReviewId};
 use muster_core::{
-    brief::{BriefCheck, method_label},
+    finding::{BriefCheck, method_label},
     plan::RoutineTest,
     text::{
         day::{format_near_day, parse_past_day},

@@ -5,8 +5,9 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_base::ids::NodeId;
 use muster_core::{
-    brief::{BriefCheck, describe_check_reason, listed_checks},
+    brief::describe_check_reason,
     discuss::discussion,
+    finding::{BriefCheck, listed_checks},
     text::{i18n::tr, labels},
 };
 use muster_model::{

@@ -12,7 +12,7 @@ use muster_core::{
     text::{i18n::tr, labels, promise},
 };
 use muster_model::{
-    review::stake::Stake,
+    review::{Agree, stake::Stake},
     snapshot::{Phase, Review, Workspace},
 };
 use muster_scoring::{
@@ -32,6 +32,8 @@ pub struct DiscussPage {
     pub remark: String,
     /// Number of questions that are left to decide.
     pub undecided: usize,
+    /// The agreements that one click records.
+    pub unanimous: Vec<Agree>,
     /// Whether any question has a check.
     pub has_checks: bool,
     /// Number of answers to the closing question, and of `notes`, that the user is shown.
@@ -68,6 +70,7 @@ impl DiscussPage {
             remark: format!("{unread} {remark}").trim().to_owned(),
             quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),
             undecided: discussion::count_undecided(workspace, review),
+            unanimous: discussion::confirm_unanimous(workspace, review),
             concerns: concerns.len(),
             notes: concerns
                 .iter()
@@ -108,8 +111,6 @@ pub struct Agenda {
     pub rows: Vec<AgendaRow>,
     /// The question shown; `None` if there is none to show.
     pub current: Option<NodeId>,
-    /// Sentence about the differences that aren't listed; may be empty.
-    pub unlisted: String,
 }
 
 impl Agenda {
@@ -175,7 +176,7 @@ impl Agenda {
             .or_else(|| rows.iter().find(|it| it.is_undecided))
             .or(rows.first())
             .map(|it| it.id.clone());
-        Self { current, rows, unlisted: discussion::describe_unlisted(workspace, review) }
+        Self { rows, current }
     }
 
     /// Returns the row of the current question, with its index.

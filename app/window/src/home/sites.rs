@@ -1,4 +1,4 @@
-//! The table on Home with a row for each organisation or site.
+//! The table on Home with a row for each organisation or site, if there are several.
 
 use egui::{Role, Ui};
 use muster_core::{
@@ -7,7 +7,6 @@ use muster_core::{
     result::overview::SiteSummary,
     text::i18n::tr,
 };
-use muster_model::{control::op::RenameTarget, rights::Permission};
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
 
@@ -15,16 +14,12 @@ use super::HomeState;
 use crate::{
     command::Effect,
     page::PageContext,
-    route::Route,
-    state::sync_status,
     theme::{self, icon},
-    widgets::{Button, layout, picker, popup, status, table, text},
+    widgets::{layout, status, table, text},
 };
 
 /// Width from which the table also has the change and the findings.
 const MIN_WIDTH_FOR_ALL: f32 = 760.0;
-/// Width of the column with the menu.
-const MENU_WIDTH: f32 = 44.0;
 
 #[derive(Clone, Copy)]
 enum Column {
@@ -36,7 +31,7 @@ enum Column {
 }
 
 impl Column {
-    /// Returns the columns that fit into `width`, and their widths followed by that of the menu.
+    /// Returns the columns that fit into `width`, and their widths.
     fn fit(width: f32) -> (Vec<Self>, Vec<f32>) {
         let shares: &[(Self, f32)] = if width < MIN_WIDTH_FOR_ALL {
             &[(Self::Name, 0.38), (Self::Rating, 0.32), (Self::Review, 0.3)]
@@ -49,8 +44,8 @@ impl Column {
                 (Self::Review, 0.21),
             ]
         };
-        let widths = shares.iter().map(|&(_, share)| (share * (width - MENU_WIDTH)).floor());
-        (shares.iter().map(|&(column, _)| column).collect(), widths.chain([MENU_WIDTH]).collect())
+        let widths = shares.iter().map(|&(_, share)| (share * width).floor());
+        (shares.iter().map(|&(column, _)| column).collect(), widths.collect())
     }
 
     fn title(self) -> &'static str {
@@ -70,6 +65,17 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) {
     let mut workspaces: Vec<_> = cx.node_state.workspaces.values().collect();
     workspaces.sort_by_cached_key(|it| it.workspace.name.to_lowercase());
     cx.page_state.rows.retain(|id, _| cx.node_state.workspaces.contains_key(id));
+    let mut rows = Vec::new();
+    for synced in workspaces {
+        let memo = cx.page_state.rows.entry(synced.workspace.id).or_default();
+        let summarise = || SiteSummary::all(&synced.workspace, today);
+        rows.push((synced, memo.get_or_compute(synced, today, summarise)));
+    }
+    // The sidebar leads to the pages of an only site.
+    if cx.state.has_sidebar(cx.node_state) && matches!(&rows[..], [(_, sites)] if sites.len() == 1)
+    {
+        return;
+    }
     layout::section(ui, tr!("home-sites"), |ui| {
         let card = layout::card(ui, |ui| {
             ui.spacing_mut().item_spacing.y = theme::XS;
@@ -81,10 +87,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) {
                     }
                 });
             });
-            for synced in workspaces {
-                let memo = cx.page_state.rows.entry(synced.workspace.id).or_default();
-                let sites = memo
-                    .get_or_compute(synced, today, || SiteSummary::all(&synced.workspace, today));
+            for (synced, sites) in rows {
                 for site in sites.iter() {
                     layout::rule(ui);
                     ui.push_id((site.workspace, site.review), |ui| draw_row(ui, cx, synced, site));
@@ -118,7 +121,6 @@ fn draw_row(
             for column in columns {
                 row.cell(|ui| draw_cell(ui, column, site, notice));
             }
-            row.cell(|ui| draw_menu(ui, cx, synced, &site.name));
         });
     });
     if row.clicked() {
@@ -158,31 +160,4 @@ fn draw_cell(ui: &mut Ui, column: Column, site: &SiteSummary, notice: &str) {
             text::optional(ui, text::small, notice);
         }
     }
-}
-
-fn draw_menu(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, HomeState>,
-    synced: &SyncedWorkspace,
-    site: &str,
-) {
-    let workspace = &synced.workspace;
-    let name = tr!("home-more", name = site);
-    let button = Button::icon_only(icon::ELLIPSIS, &name).why_not(cx.state.read_only.as_deref());
-    popup::show(&button.ui(ui), |ui| {
-        if workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok()
-            && picker::list_entry(ui, false, &tr!("correct-workspace-name", name = &workspace.name))
-                .clicked()
-        {
-            cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));
-            ui.close();
-        }
-        if picker::list_entry(ui, false, &tr!("home-remove-button", name = &workspace.name))
-            .clicked()
-        {
-            cx.page_state.removing = Some(workspace.id);
-            ui.close();
-        }
-        text::small(ui, &sync_status::status_line(workspace, &synced.sync, 0, cx.now));
-    });
 }

@@ -89,18 +89,15 @@ impl AnswerCheck {
     }
 }
 
-/// Returns the result of the check of the user's own answers, after answering has ended.
+/// Says what became of answers that the user didn't send, after answering has ended.
 fn own_note(review: &Review, lane: &LaneView) -> Option<String> {
     if review.phase() == Phase::Collecting {
         return None;
     }
     match &lane.submitted {
-        Some(_) if review.late_submissions.contains(&lane.member) => None,
-        Some(_) if review.phase() == Phase::Finished && !lane.late.is_empty() => None,
-        Some(_) => Some(tr!("overview-mine-checked").to_owned()),
         None if !lane.counted.is_empty() => Some(tr!("overview-mine-taken").to_owned()),
         None if !lane.answers.is_empty() => Some(tr!("overview-mine-no-part").to_owned()),
-        None => None,
+        Some(_) | None => None,
     }
 }
 

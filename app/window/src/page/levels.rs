@@ -3,7 +3,10 @@
 use egui::Ui;
 use muster_base::{ids::OptionId, time::Date};
 use muster_core::text::{i18n::tr, labels};
-use muster_scoring::framework::{Framework, Node};
+use muster_scoring::{
+    answer::judgement::Severity,
+    framework::{Framework, Node},
+};
 
 use super::day_field;
 use crate::{
@@ -86,5 +89,17 @@ impl CheckFields<'_> {
                 day_field::draw_past_field(ui, tr!("agree-check-day"), self.day, today)
             });
         });
+    }
+}
+
+/// Returns the colours of the pill of an open finding.
+pub fn severity_colors(ui: &Ui, severity: Severity) -> theme::ColorPair {
+    let colors = theme::colors(ui);
+    match severity {
+        Severity::Critical => colors.bad,
+        Severity::High => colors.warn,
+        Severity::Medium | Severity::Low => {
+            theme::ColorPair { fill: colors.well, ink: colors.muted }
+        }
     }
 }

@@ -56,10 +56,12 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
             cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));
         }
+        if picker::list_entry(ui, false, tr!("home-remove-dialog")).clicked() {
+            cx.route(Route::RemoveWorkspace(workspace.id));
+        }
         // The foot of the sidebar has these, if there is room for it.
         if !cx.state.has_sidebar(cx.node_state) || layout::has_little_height(ui) {
             draw_divider(ui);
-            draw_command(ui, cx, WindowCommand::Messages);
             draw_command(ui, cx, WindowCommand::Help);
             draw_command(ui, cx, WindowCommand::Go(Screen::Settings));
         }

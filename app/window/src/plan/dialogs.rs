@@ -7,7 +7,7 @@ use muster_base::{
     time::Date,
 };
 use muster_core::{
-    brief::{BriefCheck, BriefFinding},
+    finding::{BriefCheck, BriefFinding},
     plan::PlanFinding,
     text::{
         day::{parse_due_day, parse_past_day},

@@ -4,8 +4,7 @@
 use egui::{Label, RichText, TextStyle, Ui};
 use muster_base::ids::{Name, ReviewId};
 use muster_core::{
-    brief::BriefFinding,
-    navigation::screen::Screen,
+    finding::BriefFinding,
     plan::{PlanAction, PlanFinding, PlanTotal, Progress},
     text::{i18n::tr, labels},
 };
@@ -27,7 +26,8 @@ use super::{
     grid::{self, Column},
 };
 use crate::{
-    theme::{self, ColorPair, icon},
+    page::levels::severity_colors,
+    theme::{self, icon},
     widgets::{Button, cell, layout, picker, text},
 };
 
@@ -41,7 +41,7 @@ pub(super) const INDENT: f32 = theme::ROW + SEVERITY_WIDTH;
 /// is left.
 #[derive(Debug)]
 pub(super) struct HeldRows {
-    pub page: (Screen, ReviewId),
+    pub review: ReviewId,
     rows: Vec<(Name, Group)>,
 }
 
@@ -61,9 +61,13 @@ impl Group {
 impl<'a> Rows<'a, '_> {
     /// Keeps all findings in their places, so that a change moves no other row under the pointer.
     pub(super) fn hold_rows(&mut self) {
-        let page = (self.cx.state.screen, self.shown.review.id);
+        let review = self.shown.review.id;
         let rows = self.view.all_findings().map(|it| (it.finding.id.clone(), Group::of(it)));
-        self.cx.page_state.page.held.get_or_insert_with(|| HeldRows { page, rows: rows.collect() });
+        self.cx
+            .page_state
+            .page
+            .held
+            .get_or_insert_with(|| HeldRows { review, rows: rows.collect() });
     }
 
     /// Returns the findings of `group`: those that are held there, and then new ones.
@@ -261,14 +265,8 @@ impl<'a> Rows<'a, '_> {
 
     fn draw_severity(&mut self, ui: &mut Ui, row: &PlanFinding) {
         let finding = &row.finding;
-        let colors = theme::colors(ui);
-        let pair = match finding.severity {
-            Severity::Critical if finding.state != FindingState::Fixed => colors.bad,
-            Severity::High if finding.state != FindingState::Fixed => colors.warn,
-            Severity::Critical | Severity::High | Severity::Medium | Severity::Low => {
-                ColorPair { fill: colors.well, ink: colors.muted }
-            }
-        };
+        let is_fixed = finding.state == FindingState::Fixed;
+        let pair = severity_colors(ui, if is_fixed { Severity::Low } else { finding.severity });
         let name = format!("{}: {}", tr!("brief-severity"), finding.title);
         ui.vertical(|ui| {
             ui.set_width(SEVERITY_WIDTH);

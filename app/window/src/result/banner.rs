@@ -1,15 +1,11 @@
-//! The top of Result: tier and score, the tiers as steps, the summary, and the reasons that fold
-//! out below it.
+//! The top of Result: tier and score, the summary, and the reasons that fold out below it.
 
 use egui::{
-    Align, Align2, Color32, CornerRadius, CursorIcon, FontId, Frame, Label, Margin, Painter, Rect,
-    Response, RichText, Role, Stroke, Ui, WidgetInfo, pos2, text::LayoutJob, vec2,
+    Color32, CornerRadius, FontId, Frame, Label, Margin, Response, RichText, Role, Stroke, Ui,
+    WidgetInfo,
 };
 use muster_core::{
-    brief::{
-        Statement, Topic,
-        page::{BoardSummary, TierStep},
-    },
+    brief::{Statement, Topic},
     text::{i18n::tr, labels},
 };
 use muster_scoring::answer::judgement::Severity;
@@ -19,16 +15,11 @@ use crate::{
     page::PageContext,
     theme::{
         self,
-        banner::{CRITICAL, GROUND, REACHED, STEP},
+        banner::{CRITICAL, GROUND, STEP},
     },
     widgets::{card, layout, status},
 };
 
-/// Width from which the steps stand beside the tier, and their share of it.
-const MIN_STEPS_WIDTH: f32 = 760.0;
-const STEPS_SHARE: f32 = 0.46;
-/// Maximum number of tiers that are drawn as steps.
-const MAX_STEPS: usize = 6;
 const MARGIN: Margin = Margin { left: 28, right: 28, top: 16, bottom: 18 };
 
 pub(super) fn ui(
@@ -40,32 +31,13 @@ pub(super) fn ui(
     // An editor first appears in the frame after the click, which would otherwise take its focus
     // away.
     let is_edited = cx.page_state.page.editors.is_open(shown.review.id);
-    let width = ui.available_width();
     let corner = theme::CORNER_CARD;
-    let has_steps =
-        width > MIN_STEPS_WIDTH && (2..=MAX_STEPS).contains(&page.brief.page.standing.tiers.len());
-    let steps = if has_steps { width * STEPS_SHARE } else { 0.0 };
     layout::stack(ui, 0.0, |ui| {
         let top = CornerRadius { nw: corner, ne: corner, ..CornerRadius::ZERO };
-        let banner =
-            Frame::new().fill(GROUND).corner_radius(top).inner_margin(MARGIN).show(ui, |ui| {
-                ui.set_width(ui.available_width());
-                layout::stack(ui, theme::XS, |ui| {
-                    ui.set_max_width(ui.available_width() - steps);
-                    ui.set_min_height(if has_steps { 116.0 } else { 0.0 });
-                    draw_result(ui, page);
-                });
-            });
-        if has_steps {
-            let end = banner.response.rect.max - vec2(MARGIN.rightf(), 0.0);
-            let area = Rect::from_min_max(end - vec2(steps - theme::L, 108.0), end);
-            draw_steps(ui.painter(), area, &page.brief.page);
-            // A shortcut for the pointer. The keyboard has the link below.
-            if ui.rect_contains_pointer(area) {
-                ui.ctx().set_cursor_icon(CursorIcon::PointingHand);
-                cx.page_state.page.shows_reasons ^= ui.input(|it| it.pointer.primary_clicked());
-            }
-        }
+        Frame::new().fill(GROUND).corner_radius(top).inner_margin(MARGIN).show(ui, |ui| {
+            ui.set_width(ui.available_width());
+            layout::stack(ui, theme::XS, |ui| draw_result(ui, page));
+        });
         let bottom = CornerRadius { sw: corner, se: corner, ..CornerRadius::ZERO };
         let colors = theme::colors(ui);
         let shows_reasons = cx.page_state.page.shows_reasons;
@@ -112,6 +84,10 @@ fn draw_result(ui: &mut Ui, page: &ResultPage) {
         if !standing.change.is_empty() {
             label(ui, &standing.change, FontId::proportional(19.0), STEP.ink);
         }
+        if let Some(earlier) = standing.tiers.iter().find(|it| it.was_reached && !it.is_reached) {
+            let was = tr!("board-was-in", value = &earlier.name, last = &view.previous);
+            status::pill(ui, &labels::capitalize(&was), STEP);
+        }
         if !standing.tier.is_empty()
             && matches!(page.brief.headline, Statement::Headline { is_estimate: true, .. })
         {
@@ -131,61 +107,12 @@ fn draw_result(ui: &mut Ui, page: &ResultPage) {
         label(ui, text, FontId::proportional(15.5), Color32::WHITE);
     }
     let mut caveats = brief.lines(&[Topic::Silence, Topic::Judgements, Topic::Missing]);
-    // The line below the banner may have it already.
-    caveats.retain(|it| *it != brief.say(&[Topic::RiseInDoubt]));
+    // The line below the banner, or the foot of the page, may have it already.
+    let elsewhere = brief.lines(&[Topic::RiseInDoubt, Topic::Coverage]);
+    caveats.retain(|it| !elsewhere.contains(it));
     if !caveats.is_empty() {
         label(ui, &caveats.join(" "), FontId::proportional(14.0), STEP.ink);
     }
-}
-
-/// Draws the tiers as steps that fill `area`, with a mark above those of now and last time.
-fn draw_steps(painter: &Painter, area: Rect, view: &BoardSummary) {
-    let tiers = &view.standing.tiers;
-    let count = f32::from(u8::try_from(tiers.len()).unwrap_or(u8::MAX));
-    let width = area.width() / count;
-    for (tier, nth) in tiers.iter().zip((0_u8..).map(f32::from)) {
-        let height = egui::lerp(48.0..=area.height(), nth / (count - 1.0));
-        let step = Rect::from_min_size(
-            pos2(area.left() + nth * width, area.bottom() - height),
-            vec2(width - theme::XS, height),
-        );
-        draw_step(painter, step, tier);
-        let mark = step.center_top() - vec2(0.0, 12.0);
-        let above = mark - vec2(0.0, 9.0);
-        if tier.is_reached {
-            painter.circle_filled(mark, 7.5, Color32::WHITE);
-            painter.text(
-                above,
-                Align2::CENTER_BOTTOM,
-                labels::capitalize(tr!("brief-now")),
-                theme::strong_font(13.0),
-                Color32::WHITE,
-            );
-        } else if tier.was_reached {
-            painter.circle_stroke(mark, 5.5, Stroke::new(1.2, STEP.ink));
-            painter.text(
-                above,
-                Align2::CENTER_BOTTOM,
-                &view.previous,
-                FontId::proportional(12.0),
-                STEP.ink,
-            );
-        }
-    }
-}
-
-fn draw_step(painter: &Painter, step: Rect, tier: &TierStep) {
-    let size = if step.width() > 120.0 { 14.0 } else { 11.5 };
-    let (colors, font) = if tier.is_reached {
-        (REACHED, theme::strong_font(size))
-    } else {
-        (STEP, FontId::proportional(size))
-    };
-    painter.rect_filled(step, CornerRadius { nw: 8, ne: 8, ..CornerRadius::ZERO }, colors.fill);
-    let mut name = LayoutJob::simple(tier.name.clone(), font, colors.ink, step.width());
-    name.halign = Align::Center;
-    name.wrap.max_rows = 2;
-    painter.galley(step.center_top() + vec2(0.0, 12.0), painter.layout_job(name), colors.ink);
 }
 
 /// Draws the summary or the words in its place, which a click edits, and the link to the reasons.

@@ -5,6 +5,7 @@ mod backup;
 pub mod data;
 mod network;
 pub mod switches;
+mod timeline;
 
 use egui::Ui;
 use muster_core::{
@@ -203,7 +204,7 @@ fn draw_links(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     });
 }
 
-/// Draws what only troubleshooting needs.
+/// Draws the history, and what only troubleshooting needs.
 fn draw_details(
     ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
@@ -233,6 +234,7 @@ fn draw_details(
         }
     });
     network::ui(ui, cx, sync);
+    timeline::ui(ui, workspace);
 }
 
 /// Draws the second line of a row: its state, and the `links` that change it.

@@ -16,7 +16,7 @@ use super::PageState;
 use crate::{
     command::{Effect, WindowCommand},
     page::{PageContext, background},
-    state::settings::{SettingChange, WindowSettings},
+    state::settings::{MailWay, SettingChange, WindowSettings},
     task::Task,
     theme::{self, Appearance, Contrast, Motion},
     widgets::{Button, card, field, layout, picker, table, text},
@@ -110,8 +110,18 @@ fn draw_choices(ui: &mut Ui, settings: &WindowSettings) -> Option<SettingChange>
         choose(ui, tr!("settings-contrast"), settings.contrast, &contrasts)
             .map(SettingChange::Contrast),
         choose(ui, tr!("settings-motion"), settings.motion, &motions).map(SettingChange::Motion),
+        choose_mail_way(ui, settings.mail_way).map(SettingChange::MailWay),
     ];
     changes.into_iter().flatten().next()
+}
+
+/// Draws the label above its choices, which are too long to stand beside it.
+fn choose_mail_way(ui: &mut Ui, current: MailWay) -> Option<MailWay> {
+    let mut chosen = current;
+    text::body(ui, tr!("ask-way"));
+    picker::one_of(ui, tr!("ask-way"), &mut chosen, MailWay::ALL.map(|it| (it, it.label())));
+    layout::rule(ui);
+    (chosen != current).then_some(chosen)
 }
 
 /// Draws the values of a setting with their labels. Returns the one that the user chose instead of

@@ -1,5 +1,5 @@
-//! Overlays above the page. Those drawn here are the help behind `?`, the messages of this session,
-//! and the recovery code; the palette is in a module of its own.
+//! Overlays above the page. Those drawn here are the help behind `?` and the recovery code; the
+//! palette is in a module of its own.
 
 use egui::Ui;
 use muster_base::ids::WorkspaceId;
@@ -8,26 +8,17 @@ use muster_core::{navigation::help, text::i18n::tr};
 use super::{guide, page_states::ShellContext, search};
 use crate::{
     command::{Effect, WindowCommand},
-    files,
     page::recovery_code::{CodeCopies, ShownCode},
-    shell::timeline,
-    state::{
-        Overlay,
-        toasts::{ToastKind, ToastMessage, ToastOffer},
-    },
+    state::Overlay,
     task::Task,
-    theme::{self, icon},
+    theme,
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        layout,
         palette::PaletteInput,
         table, text,
     },
 };
-
-/// Most events of the workspace listed under Messages.
-const MAX_EVENTS: usize = 20;
 
 /// Draws the overlay, if there is one.
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut PaletteInput) {
@@ -39,7 +30,6 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
         Overlay::None => cx.page_state.guide = None,
         Overlay::Palette => search::ui(ui, cx, palette_input),
         Overlay::Help => draw_help(ui, cx),
-        Overlay::Messages => draw_messages(ui, cx),
     }
 }
 
@@ -118,49 +108,5 @@ fn draw_key_list(ui: &mut Ui, title: &str, keys: &[(&str, &str)]) {
             ui.add_space((titles_left - ui.cursor().left()).max(0.0));
             text::body(ui, title);
         });
-    }
-}
-
-fn draw_message(ui: &mut Ui, mark: icon::Icon, ink: egui::Color32, message: &ToastMessage) {
-    ui.horizontal_top(|ui| {
-        text::icon_in(ui, mark, 16.0, ink);
-        layout::stack(ui, 2.0, |ui| {
-            text::body(ui, &message.headline);
-            text::optional(ui, text::small, &message.remedy);
-        });
-    });
-}
-
-/// Draws the messages of this session, newest first, and recent events of the workspace.
-fn draw_messages(ui: &mut Ui, cx: &mut ShellContext<'_>) {
-    let result = dialog::show(ui, tr!("shell-bell"), 480.0, |ui| {
-        dialog::head(ui, tr!("shell-bell"), tr!("shell-bell-about"));
-        dialog::scrolled(ui, |ui| {
-            let colors = theme::colors(ui);
-            for message in cx.state.toasts.all() {
-                let (mark, ink) = match message.kind {
-                    ToastKind::Done => (icon::CIRCLE_CHECK, colors.accent),
-                    ToastKind::Warning => (icon::TRIANGLE_ALERT, colors.warn.ink),
-                    ToastKind::Error => (icon::CIRCLE_ALERT, colors.bad.ink),
-                };
-                draw_message(ui, mark, ink, message);
-                if let ToastOffer::File(path) = &message.offer {
-                    files::draw_saved_file_actions(ui, cx.effects, path);
-                }
-                layout::rule(ui);
-            }
-            if cx.state.toasts.all().next().is_none() {
-                text::muted(ui, tr!("shell-bell-empty"));
-            }
-            if let Some(workspace) = cx.workspace() {
-                ui.add_space(theme::M);
-                text::heading(ui, tr!("shell-bell-workspace"));
-                timeline::ui(ui, workspace, MAX_EVENTS);
-            }
-        });
-        dialog::only_button(ui, Button::secondary(tr!("shell-close")))
-    });
-    if result != DialogResult::Open {
-        cx.effects.push(Effect::CloseOverlay);
     }
 }

@@ -66,13 +66,11 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     layout::keyed(ui, (screen, cx.state.workspace, review), |ui| draw_page(screen, ui, cx));
     if screen != Screen::Plan {
         cx.page_state.plan.page.leave();
+        plan::save_open_cells(&mut cx.for_plan());
     }
     if screen != Screen::Result {
         cx.page_state.result.page.leave();
         result::editor::save_and_leave(&mut cx.for_result());
-    }
-    if !matches!(screen, Screen::Plan | Screen::Result) {
-        plan::save_open_cells(&mut cx.for_plan());
     }
     if safety::interrupts(ui.ctx(), &mut cx.for_setup()) {
         return safety::ui(ui, &mut cx.for_setup());
@@ -82,7 +80,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     bundles::ui(ui, &mut cx.for_setup());
     join_file::ui(ui, &mut cx.for_setup());
     ask::ui(ui, &mut cx.for_collect());
-    collect::add::ui(ui, &mut cx.for_collect());
+    collect::add::ask_added(ui, &mut cx.for_collect());
     collect::old_computer::ui(ui, &mut cx.for_collect());
     let activity = sync_activity(cx);
     invite::ui(ui, &mut cx.for_collect(), activity);
@@ -115,12 +113,7 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     match screen {
         Screen::Answer => answer::ui(ui, &mut cx.for_answer()),
         Screen::Discuss => discuss::ui(ui, &mut cx.for_discuss()),
-        Screen::Result => {
-            let (mut page, rows) = cx.split(|it| (&mut it.result, &mut it.plan));
-            result::ui(ui, &mut page, |ui, cx, gaps| {
-                plan::draw_findings(ui, &mut cx.with(rows), gaps);
-            });
-        }
+        Screen::Result => result::ui(ui, &mut cx.for_result()),
         Screen::Plan => draw_plan(ui, cx),
         Screen::Collect => {
             let (mut page, intake) = cx.split(|it| (&mut it.collect, &mut it.intake));
@@ -176,6 +169,8 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::AllQuestions => discuss::show_tab(&mut cx.for_discuss(), DiscussTab::AllQuestions),
         Route::RecordCheck(it) => discuss::check_form::begin(&mut cx.for_discuss(), &it),
         Route::NewFinding => plan::add_finding(&mut cx.for_plan()),
+        Route::Finding(id) => plan::show_finding(&mut cx.for_plan(), id),
+        Route::RemoveWorkspace(id) => home::ask_to_remove(&mut cx.for_home(), id),
         Route::AddPeople => collect::add::open(&mut cx.for_collect()),
         Route::EndCollecting => collect::action::end_collecting(&mut cx.for_collect()),
         Route::Ask(member) => collect::action::ask_member(ctx, &mut cx.for_collect(), member),

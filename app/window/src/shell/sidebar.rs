@@ -184,17 +184,14 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
     }
 }
 
-/// Draws the buttons for palette, messages, help and settings.
+/// Draws the buttons for palette, help and settings.
 pub(super) fn draw_tools(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let settings = WindowCommand::Go(Screen::Settings);
-    for command in [WindowCommand::Palette, WindowCommand::Messages, WindowCommand::Help, settings]
-    {
+    for command in [WindowCommand::Palette, WindowCommand::Help, settings] {
         let label = command.label();
         let keys = label.shortcut();
-        let has_unread = command == WindowCommand::Messages && cx.state.toasts.unread() > 0;
-        let icon = if has_unread { icon::BELL_DOT } else { label.icon };
         let is_selected = command == settings && cx.state.screen == Screen::Settings;
-        let button = Button::icon_only(icon, label.title).key(&keys).selected(is_selected);
+        let button = Button::icon_only(label.icon, label.title).key(&keys).selected(is_selected);
         if button.ui(ui).clicked() {
             cx.effects.push(Effect::Run(command));
         }

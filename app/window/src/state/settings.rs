@@ -54,6 +54,8 @@ pub enum MailWay {
 }
 
 impl MailWay {
+    pub const ALL: [Self; 3] = [Self::File, Self::NewMail, Self::Copy];
+
     /// Returns the programs that it suits.
     pub fn label(self) -> &'static str {
         match self {

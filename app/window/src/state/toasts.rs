@@ -1,8 +1,8 @@
-//! Messages that appear below the page for a few seconds. A panel lists all messages of this
-//! session.
+//! Messages below the page. Warnings and errors stay until the user closes them, and the others go
+//! after a few seconds.
 
 pub use crate::widgets::toast::ToastKind;
-use std::{collections::VecDeque, path::PathBuf};
+use std::path::PathBuf;
 
 use muster_base::ids::WorkspaceId;
 use muster_core::text::advice::Advice;
@@ -34,14 +34,12 @@ pub struct ToastMessage {
     pub until: Option<f64>,
     /// The workspace concerned. The message is hidden while another one is shown.
     workspace: Option<WorkspaceId>,
-    is_read: bool,
 }
 
-/// All messages of this session.
+/// The messages that are neither closed nor expired, oldest first.
 #[derive(Debug, Default)]
 pub struct ToastList {
-    messages: VecDeque<ToastMessage>,
-    visible_ids: Vec<u64>,
+    messages: Vec<ToastMessage>,
     next_id: u64,
     /// The workspace shown.
     workspace: Option<WorkspaceId>,
@@ -51,7 +49,7 @@ pub struct ToastList {
 
 /// Most messages shown at once.
 pub const MAX_VISIBLE: usize = 3;
-/// Most messages listed in the panel.
+/// Most messages that wait for their turn.
 const MAX_MESSAGES: usize = 200;
 /// Seconds for which a message is shown.
 const SHOWN_SECONDS: f64 = 8.0;
@@ -85,9 +83,7 @@ impl ToastList {
 
     /// Shows a message; `now` is the window's clock in seconds.
     pub fn show(&mut self, kind: ToastKind, headline: &str, remedy: &str, now: f64) {
-        let is_shown =
-            self.visible().iter().any(|it| it.headline == headline && it.remedy == remedy);
-        if !is_shown {
+        if !self.all().any(|it| it.headline == headline && it.remedy == remedy) {
             self.add(kind, Advice::new(headline, remedy), ToastOffer::Nothing, now);
         }
     }
@@ -102,7 +98,7 @@ impl ToastList {
     pub fn show_undoable(&mut self, headline: &str, remedy: &str, now: f64) {
         self.close_replaceable();
         self.add(ToastKind::Done, Advice::new(headline, remedy), ToastOffer::Undo, now);
-        self.replaceable = self.visible_ids.last().copied();
+        self.replaceable = self.messages.last().map(|it| it.id);
     }
 
     fn add(&mut self, kind: ToastKind, text: Advice, offer: ToastOffer, now: f64) {
@@ -116,19 +112,11 @@ impl ToastList {
             ToastOffer::Nothing if text.remedy.len() > MAX_SHORT_REMEDY => SHOWN_SECONDS_LONG,
             ToastOffer::Nothing | ToastOffer::Undo => SHOWN_SECONDS,
         };
-        let until = (kind != ToastKind::Error).then_some(now + seconds);
+        let until = (kind == ToastKind::Done).then_some(now + seconds);
         let Advice { headline, remedy } = text;
         let workspace = self.workspace;
-        let is_read = false;
-        let message = ToastMessage { id, kind, headline, remedy, offer, until, workspace, is_read };
-        self.messages.push_back(message);
-        if self.messages.len() > MAX_MESSAGES {
-            self.messages.pop_front();
-        }
-        self.visible_ids.push(id);
-        if let Some(oldest) = self.visible().iter().rev().nth(MAX_VISIBLE).map(|it| it.id) {
-            self.close(oldest);
-        }
+        self.messages.push(ToastMessage { id, kind, headline, remedy, offer, until, workspace });
+        self.messages.drain(..self.messages.len().saturating_sub(MAX_MESSAGES));
     }
 
     /// Shows a message about the last undone or repeated change. It replaces the message about the
@@ -136,14 +124,17 @@ impl ToastList {
     pub fn show_replacing(&mut self, headline: &str, remedy: &str, now: f64) {
         self.close_replaceable();
         self.show(ToastKind::Done, headline, remedy, now);
-        self.replaceable = self.visible_ids.last().copied();
+        self.replaceable = self.messages.last().map(|it| it.id);
     }
 
     /// Says why a command is unavailable. The next such message or change replaces it.
     pub fn show_refusal(&mut self, headline: &str, reason: &str, now: f64) {
         self.close_replaceable();
         self.add(ToastKind::Warning, Advice::new(headline, reason), ToastOffer::Nothing, now);
-        self.replaceable = self.visible_ids.last().copied();
+        if let Some(refusal) = self.messages.last_mut() {
+            refusal.until = Some(now + SHOWN_SECONDS);
+            self.replaceable = Some(refusal.id);
+        }
     }
 
     /// Closes the message about the last change: it no longer applies.
@@ -153,10 +144,11 @@ impl ToastList {
         }
     }
 
-    /// Returns the messages that are shown now, oldest first.
+    /// Returns the messages that are shown now, oldest first. Earlier ones return as these go.
     pub fn visible(&self) -> Vec<&ToastMessage> {
-        let listed = self.messages.iter().filter(|it| it.is_listed_in(self.workspace));
-        listed.filter(|it| self.visible_ids.contains(&it.id)).collect()
+        let mut latest: Vec<_> = self.all().take(MAX_VISIBLE).collect();
+        latest.reverse();
+        latest
     }
 
     /// Returns all messages except those of other workspaces, newest first.
@@ -164,28 +156,15 @@ impl ToastList {
         self.messages.iter().rev().filter(|it| it.is_listed_in(self.workspace))
     }
 
-    /// Returns the number of messages since the panel was opened last.
-    pub fn unread(&self) -> usize {
-        self.all().filter(|it| !it.is_read).count()
-    }
-
-    /// Marks all messages as read.
-    pub fn mark_read(&mut self) {
-        for message in &mut self.messages {
-            message.is_read |= message.is_listed_in(self.workspace);
-        }
-    }
-
-    /// Hides a message. The panel still lists it.
     pub fn close(&mut self, id: u64) {
-        self.visible_ids.retain(|it| *it != id);
+        self.messages.retain(|it| it.id != id);
     }
 
     /// Restarts the time of the message that offers to undo, for as long as the user can't reach
     /// it.
     pub fn prolong_undo(&mut self, now: f64) {
         for message in &mut self.messages {
-            if message.offer == ToastOffer::Undo && self.visible_ids.contains(&message.id) {
+            if message.offer == ToastOffer::Undo {
                 message.until = Some(now + SHOWN_SECONDS);
             }
         }
@@ -193,10 +172,8 @@ impl ToastList {
 
     /// Hides expired messages. Returns the seconds until the next one expires.
     pub fn expire(&mut self, now: f64) -> Option<f64> {
-        let messages = &self.messages;
-        let until = |id: &u64| messages.iter().find(|it| it.id == *id).and_then(|it| it.until);
-        self.visible_ids.retain(|id| until(id).is_none_or(|it| it > now));
-        let next = self.visible_ids.iter().filter_map(until).reduce(f64::min);
+        self.messages.retain(|it| it.until.is_none_or(|it| it > now));
+        let next = self.messages.iter().filter_map(|it| it.until).reduce(f64::min);
         next.map(|it| (it - now).max(MIN_WAIT_SECONDS))
     }
 }
@@ -210,14 +187,15 @@ mod tests {
     }
 
     #[test]
-    fn at_most_three_messages_are_visible_and_all_stay_listed() {
+    fn a_warning_that_later_messages_cover_returns() {
         let mut toasts = ToastList::default();
-        for headline in ["one", "two", "three", "four"] {
+        toasts.show(ToastKind::Warning, "one", "", 0.0);
+        for headline in ["two", "three", "four"] {
             toasts.show(ToastKind::Done, headline, "", 0.0);
         }
         assert_eq!(headlines(&toasts), ["two", "three", "four"]);
-        assert_eq!(toasts.all().count(), 4);
-        assert_eq!(toasts.unread(), 4);
+        assert_eq!(toasts.expire(600.0), None);
+        assert_eq!(headlines(&toasts), ["one"]);
     }
 
     #[test]

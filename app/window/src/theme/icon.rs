@@ -26,12 +26,6 @@ pub const ARROW_UP: Icon = Icon('\u{e04a}');
 /// `badge-check`.
 pub const BADGE_CHECK: Icon = Icon('\u{e241}');
 
-/// `bell`.
-pub const BELL: Icon = Icon('\u{e059}');
-
-/// `bell-dot`.
-pub const BELL_DOT: Icon = Icon('\u{e42b}');
-
 /// `book-open`.
 pub const BOOK_OPEN: Icon = Icon('\u{e05f}');
 

@@ -65,21 +65,19 @@ pub struct CommonWords {
     pub myself: &'static str,
     /// The first letters of a heading above first names.
     pub first_name_starts: Vec<&'static str>,
-    /// Words in the job titles of security. One that ends in `*` may go on, and `+` joins words
-    /// that must all occur.
-    pub security_titles: &'static str,
-    /// The same for IT.
-    pub it_titles: &'static str,
-    /// The same for finance.
-    pub finance_titles: &'static str,
-    /// The same for human resources.
-    pub hr_titles: &'static str,
-    /// The same for facilities.
-    pub facilities_titles: &'static str,
-    /// The same for management.
-    pub management_titles: &'static str,
-    /// The same for titles that suggest no area.
-    pub other_titles: &'static str,
+    /// Words that tell a job title from a name. `*` ends a beginning, and `+` joins words that a
+    /// title must all have.
+    pub title_words: &'static str,
+    /// Words of a title that give a rank, and no field of work.
+    pub rank_words: &'static str,
+    /// For each area, its names and the whole titles of its jobs.
+    pub security_jobs: Vec<&'static str>,
+    pub it_jobs: Vec<&'static str>,
+    pub finance_jobs: Vec<&'static str>,
+    pub hr_jobs: Vec<&'static str>,
+    pub facilities_jobs: Vec<&'static str>,
+    pub operations_jobs: Vec<&'static str>,
+    pub management_jobs: Vec<&'static str>,
 
     // Other words.
     /// Words for the euro, as they are typed. A plural comes before its singular.

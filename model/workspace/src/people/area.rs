@@ -8,7 +8,11 @@ use std::{
     sync::LazyLock,
 };
 
-use muster_base::{ids::NodeId, language::COMMON_WORDS};
+use itertools::Itertools as _;
+use muster_base::{
+    ids::NodeId,
+    language::{COMMON_WORDS, is_listed},
+};
 use muster_scoring::framework::Framework;
 use serde::Deserialize;
 
@@ -25,28 +29,45 @@ pub enum Area {
     Finance,
     Hr,
     It,
-    /// Buildings, plants and their operation.
+    /// Buildings and grounds.
     Facilities,
+    /// Production and logistics.
+    Operations,
     Security,
     /// Any other work. Its list has only what every employee sees, and no job title suggests it.
     Other,
 }
 
 impl Area {
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Management,
         Self::Finance,
         Self::Hr,
         Self::It,
         Self::Facilities,
+        Self::Operations,
         Self::Security,
         Self::Other,
     ];
 
-    /// Returns the area that a title such as “Head of Finance” suggests.
+    /// Returns the area of a listed job, or the one that a title such as “Head of Finance” names
+    /// alone. A word inside a longer title suggests nothing.
     pub fn of_title(title: &str) -> Option<Self> {
-        let (area, _) = title_words().into_iter().find(|(_, words)| has_any_word(title, words))?;
-        area
+        let title = title.to_lowercase();
+        let words = || title.split(|it: char| !it.is_alphabetic()).filter(|it| !it.is_empty());
+        let field = words().filter(|it| !is_listed(it, COMMON_WORDS.rank_words));
+        let names = [words().join(" "), Vec::from_iter(field).join(" ")];
+        let lists = [
+            (Self::Management, &COMMON_WORDS.management_jobs),
+            (Self::Finance, &COMMON_WORDS.finance_jobs),
+            (Self::Hr, &COMMON_WORDS.hr_jobs),
+            (Self::It, &COMMON_WORDS.it_jobs),
+            (Self::Facilities, &COMMON_WORDS.facilities_jobs),
+            (Self::Operations, &COMMON_WORDS.operations_jobs),
+            (Self::Security, &COMMON_WORDS.security_jobs),
+        ];
+        let is_named = |jobs: &[&str]| names.iter().any(|it| jobs.contains(&it.as_str()));
+        lists.into_iter().find(|(_, jobs)| is_named(jobs)).map(|(area, _)| area)
     }
 
     /// Returns the nodes that people in this area can judge; none if `framework` has no list for
@@ -62,20 +83,7 @@ impl Area {
 
 /// Returns whether `text` looks like a job title, with or without an area.
 pub fn is_job_title(text: &str) -> bool {
-    title_words().iter().any(|(_, words)| has_any_word(text, words))
-}
-
-/// Returns the words in the job titles of each area. The first entry that fits is taken.
-fn title_words() -> [(Option<Area>, &'static str); 7] {
-    [
-        (Some(Area::Security), COMMON_WORDS.security_titles),
-        (Some(Area::It), COMMON_WORDS.it_titles),
-        (Some(Area::Finance), COMMON_WORDS.finance_titles),
-        (Some(Area::Hr), COMMON_WORDS.hr_titles),
-        (Some(Area::Facilities), COMMON_WORDS.facilities_titles),
-        (Some(Area::Management), COMMON_WORDS.management_titles),
-        (None, COMMON_WORDS.other_titles),
-    ]
+    has_any_word(text, COMMON_WORDS.title_words) || Area::of_title(text).is_some()
 }
 
 fn has_any_word(title: &str, patterns: &str) -> bool {

@@ -64,6 +64,7 @@ pub fn carry_over(
             }
             Setting::Judgement { key, value } => {
                 let moved = |node, key: fn(_) -> _| successors.successor_of_node(node).map(key);
+                #[expect(clippy::wildcard_enum_match_arm, reason = "most keys stay as they are")]
                 let key = match key {
                     JudgementKey::LeftOut(node) => moved(node, JudgementKey::LeftOut),
                     JudgementKey::Justification(node) => moved(node, JudgementKey::Justification),

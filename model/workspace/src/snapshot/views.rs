@@ -437,8 +437,9 @@ impl WorkspaceViews {
             for member in self.documents.lane_members(folded) {
                 let Some(lane) = self.lane(folded.id, member) else { continue };
                 let answers = lane.answers();
+                // A withdrawn answer may have been recorded for a guest.
                 let recorded = answers.iter().filter(|(_, state)| {
-                    state.now.answer.as_ref().is_some_and(|it| it.recording.is_some())
+                    state.now.answer.as_ref().is_none_or(|it| it.recording.is_some())
                 });
                 for (question, _) in recorded {
                     let key = (folded.id, member, question.clone());

@@ -110,7 +110,7 @@ fn a_guest_is_shown_the_decision_beside_the_last_answer() {
     decide(&ana, "T5", "1");
     repeat_review(&ana, "H2", &[]);
     let mail = ana.ok(&["ask", "Ben", "--address", "ben@example.org", "--text"]);
-    assert_says(&mail, &["Last time: 4 = ", "Decided or checked then: 1 = "]);
+    assert_says(&mail, &["T5 Backup and restore (last time 4):", "Decided or checked then: 1 = "]);
 }
 
 #[test]

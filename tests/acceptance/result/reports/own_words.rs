@@ -41,7 +41,7 @@ fn every_critical_finding_has_a_row_and_every_output_has_her_sentences_whole() {
     let (folder, ana) = review_with(&[("Paul", 3)]);
     let consequence =
         "A resident could be harmed, or leave unnoticed at night, ".repeat(6) + "alone.";
-    for number in 1..=6 {
+    for number in 1..=9 {
         let title = format!("Strangers can walk into house {number} through its laundry door");
         ana.ok(&[
             "finding",
@@ -56,15 +56,15 @@ fn every_critical_finding_has_a_row_and_every_output_has_her_sentences_whole() {
     let summary = "Five of our checks failed, and we walked into two of the homes. ".repeat(12);
     ana.ok(&["review", "edit", "--summary", &summary]);
     for text in [ana.page(), export(&ana, "docx", &[]), export(&ana, "pptx", &[])] {
-        assert!(text.matches(&consequence).count() >= 6, "{text}");
-        assert_has(&text, &["house 6", summary.trim()]);
+        assert!(text.matches(&consequence).count() >= 9, "{text}");
+        assert_has(&text, &["house 9", summary.trim()]);
         assert_lacks(&text, &["…"]);
     }
     assert_has(
         &ana.ok(&["report", folder.path().join("board.pdf").to_str().unwrap()]),
         &["2 pages"],
     );
-    assert_eq!(ana.ok(&["result"]).matches("Critical  Strangers").count(), 6);
+    assert_eq!(ana.ok(&["result"]).matches("Critical  Strangers").count(), 9);
 }
 
 #[test]

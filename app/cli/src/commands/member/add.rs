@@ -46,6 +46,9 @@ pub(crate) struct Args {
     /// Take the area Other for those whose job title suggests none
     #[arg(long)]
     yes: bool,
+    /// Answer no questions yourself, as someone who only interviews
+    #[arg(long)]
+    only_interview: bool,
     /// Only show who would be added, and with which questions
     #[arg(long)]
     dry_run: bool,
@@ -90,7 +93,8 @@ pub(super) async fn run(
         choices.complete(workspace, people, args.yes.into(), out)?;
     }
     let review = current.as_ref().map(|it| it.review.as_ref());
-    let (people, shares) = known.share_among_new(workspace, review, &listed, OwnShare::Usual);
+    let own = if args.only_interview { OwnShare::OnlyInterviews } else { OwnShare::Usual };
+    let (people, shares) = known.share_among_new(workspace, review, &listed, own);
     let routes = if has_addresses {
         Some((session.context()?.review.id, vec![AnswerRoute::Mail; people.len()]))
     } else {

@@ -183,7 +183,7 @@ fn choose_respondent(
 ) -> Result<(), Failure> {
     let recorded =
         if options.is_for_me || context.guest.is_some() { respondent_name(context) } else { None };
-    let people = import.reading.people.clone();
+    let people = [import.reading.people.as_slice(), &import.reading.blank_responses].concat();
     let label = match (respondent, recorded) {
         _ if people.is_empty() => return Ok(()),
         (None, None) => return Ok(()),

@@ -11,7 +11,7 @@ use muster_core::{
 };
 use muster_intake::response::{
     self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,
-    preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
+    preview::{IntakeObstacle, IntakePreview, PreviewRow, PreviewedResponse, RowState},
     read_files,
     record::RecordReplies,
     sender::SenderDoubt,
@@ -24,7 +24,7 @@ use muster_system::local_time;
 use super::reply_rows::{self, RowOptions};
 use crate::{
     arguments::{UserConsent, guest::RecordedGuest},
-    output::{CliOutput, failure::Failure},
+    output::{CliOutput, failure::Failure, mapping::is_confirmed},
     session::{CliSession, ReviewContext},
     shared::answer::SheetImportMode,
 };
@@ -99,8 +99,8 @@ async fn record(
     let mut first = compare(responses);
     // The user vouches for one person's words at a time: a folder may also hold “I'll look at it
     // next week”.
-    let is_confirmed = keeps_rest && context.guest.is_some();
-    for previewed in first.responses.iter_mut().filter(|it| is_confirmed && it.rest > 0) {
+    let is_vouched = keeps_rest && context.guest.is_some();
+    for previewed in first.responses.iter_mut().filter(|it| is_vouched && it.rest > 0) {
         previewed.response.keep_rest();
     }
     let preview = compare(rows.apply(&first));
@@ -109,6 +109,21 @@ async fn record(
     }
     out.lines(&problems)?;
     let changed = preview.count_changes();
+    let has_words = preview.responses.iter().any(|it| it.response.is_unread());
+    if mode == SheetImportMode::Apply
+        && changed > 0
+        && has_words
+        && consent == UserConsent::Missing
+        && out.can_ask()
+    {
+        let question = format!("Record {}?", labels::count(changed, "answer", "answers"));
+        if !is_confirmed(&question, out)? {
+            return Err(Failure::decision(
+                "Nothing was recorded",
+                "Import the replies that you trust alone, or enter levels with `muster answer`",
+            ));
+        }
+    }
     if mode == SheetImportMode::Apply {
         session
             .run(&RecordReplies { answers: preview.clone(), attaches_originals: false }, consent)
@@ -117,16 +132,7 @@ async fn record(
     }
     let undecided = preview.responses.iter().find_map(|it| ask_about(workspace, it));
     out.line(describe_outcome(context, mode, &preview, undecided.as_ref()))?;
-    let n = preview.count_waiting();
-    if n > 0 {
-        out.note(format!(
-            "{} To settle one: `muster answer QUESTION LEVEL --for NAME`",
-            tr!("reply-can-wait", n = n)
-        ))?;
-    }
-    if preview.count_outdated() > 0 {
-        out.note(OLDER_ANSWERS)?;
-    }
+    note_remedies(&preview, out)?;
     let with_rest: Vec<_> = preview.responses.iter().filter(|it| it.rest > 0).collect();
     out.notes(with_rest.iter().map(|it| describe_rest(workspace, it)))?;
     out.json(serde_json::json!({ "responses": preview.responses, "problems": problems, "changed": changed }))?;
@@ -137,6 +143,31 @@ async fn record(
         )
     });
     undecided.or(needs_name).map_or(Ok(()), Err)
+}
+
+/// Says how to settle what the import left as it was.
+fn note_remedies(preview: &IntakePreview, out: &mut CliOutput) -> Result<(), Failure> {
+    let n = preview.count_waiting();
+    if n > 0 {
+        out.note(format!(
+            "{} To settle one: `muster answer QUESTION LEVEL --for NAME`",
+            tr!("reply-can-wait", n = n)
+        ))?;
+    }
+    let repeats_bare = |it: &PreviewRow| {
+        it.state == RowState::Recorded
+            && it.answer.note().is_empty()
+            && it.before.as_ref().is_some_and(|it| !it.note.is_empty())
+    };
+    if preview.responses.iter().flat_map(|it| &it.rows).any(repeats_bare) {
+        out.note(
+            "An earlier note stays. To remove one: `muster answer QUESTION --for NAME --note \"\"`",
+        )?;
+    }
+    if preview.count_outdated() > 0 {
+        out.note(OLDER_ANSWERS)?;
+    }
+    Ok(())
 }
 
 /// Says that a reply leaves last time's answers open, and how to keep them.

@@ -163,7 +163,7 @@ fn find_offer(offers: &[Offer], wanted: &str) -> Result<TableChoice, Failure> {
 
 /// Returns the label of the person whom the table or Muster calls `name`.
 pub(super) fn find_label(import: &TableImport, name: &str) -> Result<String, Failure> {
-    let people = || import.reading.people.iter();
+    let people = || import.reading.people.iter().chain(&import.reading.blank_responses);
     let found = people().find(|it| is_same_name(&it.label, name) || is_same_name(&it.name, name));
     found.map(|it| it.label.clone()).ok_or_else(|| {
         unknown("person in the table called", name, people().map(|it| it.label.clone()))
@@ -236,6 +236,8 @@ pub(crate) fn show(
             "--map NUMBERS=LEVEL, or one of the choices above"
         } else if import.needs_respondent() {
             "--for NAME if they are a guest's, or --for me if they are your own"
+        } else if is_running {
+            "--map, such as --map B=question,F=level, or --map \"Import as=actions\" for a plan"
         } else {
             "--map, such as --map B=question,F=level"
         };

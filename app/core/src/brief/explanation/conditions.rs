@@ -14,7 +14,8 @@ use muster_scoring::{
 use serde::Serialize;
 
 use crate::{
-    brief::{ScoredReview, findings, format_score, ladder, scores::ScoreFormat},
+    brief::{ScoredReview, format_score, ladder, scores::ScoreFormat},
+    finding::levels,
     text::{
         explain,
         i18n::tr,
@@ -218,7 +219,7 @@ pub(super) fn count_ratings(
     sorted.sort_by_cached_key(|it| Reverse(it.height()));
     let mut counts: Vec<(String, Option<bool>, usize)> = Vec::new();
     for standing in sorted {
-        let label = findings::level_label(now.framework, standing, standing.level());
+        let label = levels::level_label(now.framework, standing, standing.level());
         match counts.iter_mut().find(|(known, ..)| *known == label) {
             Some((.., count)) => *count += 1,
             None => counts.push((label, Some(!standing.is_low()), 1)),

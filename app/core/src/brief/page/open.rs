@@ -17,7 +17,7 @@ use serde::Serialize;
 
 use super::PageSource;
 use crate::{
-    brief::ObservationSource,
+    finding::ObservationSource,
     plan::{PlanAction, PlanFinding, PlanTotal},
     text::{
         day::{format_near_day, format_span},
@@ -224,7 +224,11 @@ impl OpenItem {
 /// Returns the observation of a finding, and the sentence that stands below its title.
 fn describe_fault(source: &PageSource<'_>, row: &PlanFinding) -> [String; 2] {
     let (finding, today) = (&row.finding, source.plan.day);
-    let later = finding.check.as_ref().filter(|it| it.date > local_time::judged_on(source.review));
+    let rated = local_time::judged_on(source.review);
+    let later = finding.check.as_ref().filter(|it| it.date > rated);
+    let before = source.workspace.compared_review(source.review).map(local_time::judged_on);
+    let is_old = |day| Some(day) <= before && before < Some(rated);
+    let dated = later.or_else(|| finding.check.as_ref().filter(|it| is_old(it.date)));
     let is_news = finding.check.as_ref().is_some_and(|it| !it.retests.is_empty())
         && finding.checks.len() > 1
         && row.listed.has_failed_check;
@@ -234,7 +238,7 @@ fn describe_fault(source: &PageSource<'_>, row: &PlanFinding) -> [String; 2] {
         // Beside “Reported done”, it would read as a failed retest.
         fault = tr!("brief-observed-earlier", text = &finding.observation);
         sentence.clone_from(&fault);
-    } else if let Some(check) = later.filter(|it| it.seen == finding.observation) {
+    } else if let Some(check) = dated.filter(|it| it.seen == finding.observation) {
         fault = tr!("board-checked-on", day = format_near_day(check.date, today), text = fault);
         sentence.clone_from(&fault);
     }

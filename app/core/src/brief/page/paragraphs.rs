@@ -127,20 +127,20 @@ impl Brief {
     }
 
     /// Lists the strengths, while no finding is fixed.
-    pub(crate) fn what_works(&self) -> PageList {
+    pub fn what_works(&self) -> PageList {
         let all = self.strengths.iter().filter(|_| self.page.fixed.entries.is_empty());
         let entries = all.map(|it| self.entry(&it.title, Some(true), it.is_checked));
         PageList::new(tr!("brief-strengths"), entries)
     }
 
     /// Lists the findings of the last signed report that were deleted since, with the reason.
-    pub(crate) fn withdrawn(&self) -> PageList {
+    pub fn withdrawn(&self) -> PageList {
         let entries = self.plan.withdrawn.iter().map(|it| PageEntry::plain(it.describe()));
         PageList::new(tr!("board-withdrawn"), entries)
     }
 
     /// Lists those whose severity a person or a retest has lowered since.
-    pub(crate) fn lowered(&self) -> PageList {
+    pub fn lowered(&self) -> PageList {
         let describe = |row: &PlanFinding| {
             let now = labels::severity(row.finding.severity).to_lowercase();
             let text = with_remarks(&row.finding.title, &[&now, &row.describe_lowering()?]);

@@ -13,9 +13,9 @@ use muster_system::local_time;
 use super::PageSource;
 use crate::{
     brief::{
-        Brief, Statement, Step, Topic, examination::lacks_rating, name_some, statement::join_counts,
+        Brief, Statement, Step, Topic, describe_withdrawn_comparison, examination::lacks_rating,
+        name_some, statement::join_counts,
     },
-    result::remarks::describe_withdrawn_comparison,
     text::{
         day::format_month,
         i18n::tr,

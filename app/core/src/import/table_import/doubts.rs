@@ -72,7 +72,7 @@ impl TableImport {
             tr!("tables-only-groups")
         } else if self.has_doubt(TableDoubt::Numbers) {
             tr!("tables-needs-numbers")
-        } else if self.reading.answers() == 0 && self.reading.unchanged.is_empty() {
+        } else if self.reading.answers() == 0 && self.changes.is_empty() {
             tr!("tables-no-answers")
         } else if self.needs_respondent() {
             tr!("tables-needs-person")
@@ -148,7 +148,6 @@ impl TableImport {
         }
         let mut all = self.replacement_doubts();
         all.extend(self.rest_offer());
-        all.extend(self.missing_ticks());
         all.extend(self.removed_people_doubt());
 
         all.extend(
@@ -368,15 +367,6 @@ impl TableImport {
         let n: usize = self.changes.iter().map(|it| it.rest.len()).sum();
         let offer = Offer::new(tr!("reply-keep-rest"), TableChoice::KeepRest);
         (n > 0).then(|| doubt(DoubtKind::Note, tr!("reply-rest", n = n), [offer]))
-    }
-
-    /// Names the people whose blank questions stay unanswered, because they didn't say that these
-    /// are unchanged.
-    fn missing_ticks(&self) -> Option<MappingDoubt> {
-        let people = self.changes.iter().filter(|it| it.lacks_tick);
-        let names = list_few(people.map(|it| it.contact.name.clone()));
-        (!names.is_empty())
-            .then(|| doubt(DoubtKind::Note, tr!("tables-doubt-no-tick", names = &names), []))
     }
 
     /// Asks about new people with the name of a removed member. Every later export of a form still

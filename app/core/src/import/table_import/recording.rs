@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use muster_base::{
     ids::{MemberId, NodeId},
-    names::is_same_name,
+    names::{is_same_name, printable_lines},
     time::{Date, Timestamp},
 };
 use muster_formats::answers::{
@@ -13,7 +13,10 @@ use muster_formats::answers::{
     sheet::{AnswerEntry, BasisEntry},
 };
 use muster_model::{
-    content::edit::Contact,
+    content::{
+        edit::Contact,
+        free_text::{LineTopic, UnclearLine},
+    },
     people::ImportGuest,
     review::{Assign, GuestSource, ImportReplies, RecordAnswers, SheetOrigin},
     snapshot::{Phase, Review, Workspace, progress::Progress},
@@ -23,7 +26,7 @@ use muster_system::local_time;
 
 use super::TableImport;
 use crate::{
-    collect::{asked, last_time::unanswered_rest},
+    collect::{asked, last_time::unanswered_rest, participation::MAX_LINE},
     import::{
         mapping::FormResponse,
         merge::{AnswerImport, MergeOutcome, MergedAnswer, OlderValues},
@@ -44,10 +47,8 @@ pub(super) struct PersonChanges {
     pub(super) kept: usize,
     /// Number of answers that are recorded already.
     pub(super) same: usize,
-    /// Number of `answers` that are last time's, because the person ticked that they are unchanged.
-    pub(super) confirmed: usize,
-    /// Whether the person left some of last time's answers blank, without the form's tick.
-    pub(super) lacks_tick: bool,
+    /// Comments without a level, which wait for a facilitator.
+    comments: Vec<(NodeId, String)>,
     /// Last time's answers to the questions that are still unanswered.
     pub(super) rest: Vec<AnswerChange>,
 }
@@ -125,12 +126,6 @@ impl TableImport {
         requests
     }
 
-    /// Returns whether the table is a form whose respondents say themselves that the rest is
-    /// unchanged.
-    pub(super) fn has_tick(&self) -> bool {
-        self.mapping.column_of(&ColumnMeaning::Unchanged).is_some()
-    }
-
     fn route(&self) -> AnswerRoute {
         if self.is_form() {
             AnswerRoute::WebPage
@@ -150,21 +145,17 @@ impl TableImport {
             changes.extend(names.map(|it| self.compare_person(workspace, review, it.as_deref())));
             let others = self.respondents_without_answers().into_iter();
             let others = others.map(|it| self.compare_person(workspace, review, Some(it)));
-            changes.extend(others.filter(|it| !it.answers.is_empty() || !it.rest.is_empty()));
+            changes.extend(others.filter(|it| !it.answers.is_empty() || !it.comments.is_empty()));
         }
         self.changes = Arc::new(changes);
     }
 
-    /// Returns the names of those who submitted the form without an answer. They can keep last
-    /// time's, as others can.
+    /// Returns the names of those who submitted the form without a level.
     fn respondents_without_answers(&self) -> BTreeSet<&str> {
         let reading = &self.reading;
         let people = reading.people.iter().chain(&reading.blank_responses);
         people
-            .filter(|it| {
-                self.is_form() && it.found == PersonMatch::Certain
-                    || reading.unchanged.contains(&it.name)
-            })
+            .filter(|it| self.is_form() && it.found == PersonMatch::Certain)
             .filter(|it| !reading.content.answers.contains_key(&Some(it.name.clone())))
             .map(|it| it.name.as_str())
             .collect()
@@ -241,19 +232,21 @@ impl TableImport {
             }
         }
 
-        let has_ticked = name.as_ref().is_some_and(|it| self.reading.unchanged.contains(it));
-        if let Some(guest) = person.member.filter(|it| Some(*it) != workspace.me) {
+        let cells = self.reading.cells.iter().filter(|((of, _), _)| *of == name && self.is_form());
+        for ((_, question), cell) in
+            cells.filter(|(_, it)| it.value.is_none() && !it.note.is_empty())
+        {
+            if person.member.is_some_and(|it| review.answer_of(it, question).is_none()) {
+                person.comments.push((question.clone(), cell.note.clone()));
+            }
+        }
+        // Whoever answered nothing has confirmed nothing, unless the user names them.
+        let is_named = self.mapping.people.values().any(|it| *it == name && it.is_some());
+        let has_responded = is_named || self.reading.content.answers.contains_key(&name);
+        if let Some(guest) = person.member.filter(|it| has_responded && Some(*it) != workspace.me) {
             let mut rest = unanswered_rest(workspace, review, guest);
             rest.retain(|id, _| !self.reading.cells.contains_key(&(name.clone(), id.clone())));
-            // Where the form has the tick, a person without it hasn't confirmed the rest, and the
-            // user can't do so for them.
-            if self.has_tick() && !has_ticked {
-                person.lacks_tick = !rest.is_empty();
-                return person;
-            }
-            person.confirmed = if has_ticked { rest.len() } else { 0 };
-            let list =
-                if has_ticked || self.keeps_rest { &mut person.answers } else { &mut person.rest };
+            let list = if self.keeps_rest { &mut person.answers } else { &mut person.rest };
             list.extend(rest.into_iter().map(|(question, value)| AnswerChange {
                 question,
                 before: None,
@@ -292,6 +285,20 @@ impl TableImport {
         };
         let review = running.id;
         let route = self.route();
+        for person in self.changes.iter() {
+            let line = |(question, text): &(NodeId, String)| {
+                let topic = LineTopic::Question(question.clone(), route);
+                let sent = person.sent.unwrap_or(running.opened);
+                Some(UnclearLine {
+                    review,
+                    member: person.member?,
+                    topic,
+                    sent,
+                    text: printable_lines(text, MAX_LINE),
+                })
+            };
+            known.unclear.extend(person.comments.iter().filter_map(line));
+        }
         for person in self.changes.iter().filter(|it| !it.answers.is_empty()) {
             let date = person.day.map_or(today, |it| it.min(today));
             let answers = person.answers.iter().map(|change| {
@@ -320,9 +327,7 @@ impl TableImport {
             let source = (guest != by).then_some(GuestSource { guest, route, date });
             let answers = answers.map(|(question, it)| (question, Some(it))).collect();
             known.replies.push(RecordAnswers { review, source, answers });
-            // Without the tick, the blank questions of a later form are still to be answered.
-            let has_finished = self.is_form() && !person.lacks_tick;
-            if source.is_some() && (has_finished || self.is_complete(running, guest, person)) {
+            if source.is_some() && self.is_complete(running, guest, person) {
                 known.submissions.insert((guest, review));
             }
         }

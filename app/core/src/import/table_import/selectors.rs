@@ -264,7 +264,7 @@ impl TableImport {
     fn meanings(&self, column: usize) -> Vec<ColumnMeaning> {
         use ColumnMeaning::{
             Action, Address, AnswerTo, Applies, Dimension, Guidance, InScope, Level, LevelText,
-            Mark, Name, Note, NoteOn, Question, Submitted, Target, Unchanged, Weight, Wording,
+            Mark, Name, Note, NoteOn, Question, Submitted, Target, Weight, Wording,
         };
         if self.has_people_in_rows() && self.own.is_some() {
             return vec![
@@ -280,7 +280,7 @@ impl TableImport {
                 .questions()
                 .into_iter()
                 .flat_map(|it| [AnswerTo(it.id.clone()), NoteOn(it.id.clone())]);
-            return [Name, Address, Submitted, Unchanged].into_iter().chain(questions).collect();
+            return [Name, Address, Submitted].into_iter().chain(questions).collect();
         }
         let mut all = vec![Question, Wording, Dimension, Level(None), Note(None), Target];
         all.extend(ACTION_COLUMNS.map(Action));
@@ -327,7 +327,6 @@ impl TableImport {
             ColumnMeaning::InScope => tr!("tables-column-scope"),
             ColumnMeaning::Name => tr!("tables-column-person"),
             ColumnMeaning::Address => tr!("tables-column-address"),
-            ColumnMeaning::Unchanged => tr!("tables-column-unchanged"),
             ColumnMeaning::Submitted => tr!("tables-column-submitted"),
             ColumnMeaning::Level(Some(it)) => {
                 return tr!("tables-column-level-of", name = recorded(it));

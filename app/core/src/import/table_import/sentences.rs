@@ -125,9 +125,7 @@ impl TableImport {
         }
         let open = self.reading.open_cells().count();
         let same = self.changes.iter().map(|it| it.same).sum::<usize>();
-        let confirmed = self.changes.iter().map(|it| it.confirmed).sum::<usize>();
         let sentences = [
-            (confirmed > 0).then(|| tr!("tables-confirmed", n = confirmed)),
             (open > 0).then(|| tr!("tables-open-cells", n = open)),
             (same > 0).then(|| tr!("tables-same", n = same)),
             (self.mapping.layout.rates_groups && self.reading.people.len() > 1)
@@ -184,10 +182,7 @@ impl TableImport {
                 || self.purpose != TableUse::Questions && !self.are_numbers_open()
         };
         let is_kept = |reason: &SkipReason| {
-            *reason == SkipReason::Unanswered
-                && self.keeps_rest
-                && self.is_form()
-                && !self.has_tick()
+            *reason == SkipReason::Unanswered && self.keeps_rest && self.is_form()
         };
         let reasons = self.reading.skipped.keys().filter(is_named).filter(|it| !is_kept(it));
         lines.extend(reasons.map(|it| self.describe_skipped(*it)));

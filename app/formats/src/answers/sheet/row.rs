@@ -131,10 +131,6 @@ impl SheetRow<'_> {
             LevelChoice::NotApplicable if !reason.words.is_empty() => {
                 return self.take_value(&mut reason, choice, "na");
             }
-            LevelChoice::NotApplicable if level.note.trim().is_empty() => {
-                let text = format!("“{}” is “{}” without a reason", self.name(), level.words);
-                return Err(self.problem("level", text, "give the reason in the note"));
-            }
             LevelChoice::NotApplicable => return self.take_value(level, choice, "na"),
             LevelChoice::Level(_) | LevelChoice::LeaveOut => {}
         }

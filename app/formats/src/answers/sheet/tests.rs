@@ -538,12 +538,10 @@ fn the_one_column_of_a_questionnaire_takes_every_kind_of_answer() {
     let text = "ID,Your answer,Note (optional)\nS1,Not applicable,no staff\nleadership.night,Floods,\nS2,Not applicable,\n";
     let (sheet, problems) = read_valid_rows(text.as_bytes(), &framework).unwrap();
     let values: Vec<_> = sheet.entries.into_iter().filter_map(|(_, entry)| entry.value).collect();
-    let reason = "no staff".to_owned();
-    assert_eq!(
-        values,
-        [AnswerValue::NotApplicable { reason }, AnswerValue::Text("Floods".to_owned())]
-    );
-    assert_eq!(problems.iter().map(|it| it.line).collect::<Vec<_>>(), [4]);
+    let excluded = |reason: &str| AnswerValue::NotApplicable { reason: reason.to_owned() };
+    let text = AnswerValue::Text("Floods".to_owned());
+    assert_eq!(values, [excluded("no staff"), text, excluded("Not applicable")]);
+    assert_eq!(problems.len(), 0);
 }
 
 proptest! {

@@ -123,13 +123,11 @@ fn too_many_actions_or_questions_are_one_problem() {
 }
 
 #[test]
-fn a_status_after_an_action_is_its_own_unless_it_rates_the_question() {
+fn a_status_after_an_action_is_its_own_unless_it_is_the_level() {
     for (headings, cells, status) in [
         ("Score,Action,Status", "2,Oil the gate,Done", Some("done")),
         ("Score,Action,Evidence status", "2,Oil the gate,Done", None),
         ("Score,Status,Action", "2,Done,Oil the gate", None),
-        ("Score,Action,Status", "2,Oil the gate,Implemented", None),
-        ("Score,Action,Status", "2,Oil the gate,Done\nGV.RM-02,3,,Done", None),
         ("Action,Status", "Oil the gate,In progress", None),
     ] {
         let text = format!("Ref,{headings}\nGV.RM-01,{cells}\n");
@@ -176,4 +174,11 @@ fn dated_work_that_names_the_requirements_it_covers_is_a_plan() {
     ] {
         assert!(!read("five-dimensions", ratings).table.is_plan(), "{ratings}");
     }
+}
+
+#[test]
+fn a_recommendation_that_rows_repeat_is_one_action() {
+    let text = "Ref,Score,Recommendation\nGV.OC-01,1,Write it down\nGV.OC-02,1,Write it down\nRC.RP-01,2,Test it\n";
+    let actions = read("nist-csf-2.0", text).actions;
+    assert_eq!(Vec::from_iter(actions.iter().map(|it| it.subjects.len())), [2, 1]);
 }

@@ -1,7 +1,7 @@
 //! Parser for the lines of a reply, one after the other.
 //!
 //! The *request* is the mail with the questions. Each has a *section* with its text and levels,
-//! which ends with an empty *prompt* (`S1 Budget:`). Up to version 0.4, all prompts stood together
+//! which ends with an empty *prompt* (`S1 Budget:`). A later request has most of its prompts
 //! above the sections. Words belong to a question if they follow its name or title, or stand below
 //! its prompt or in its section.
 //!
@@ -494,7 +494,9 @@ impl ReplyParser<'_> {
             let is_enclosed = match place.kind {
                 PlaceKind::Section => is_above(self.end_of_sections),
                 PlaceKind::EndOfSection => is_above(self.last_request_line),
-                PlaceKind::Prompt => position.precedes_prompt,
+                PlaceKind::Prompt => {
+                    position.precedes_prompt || (!line.is_own && is_above(self.last_request_line))
+                }
             };
             let is_inserted = source.marks < place.marks && is_above(self.last_request_line);
             place.is_adjacent || is_enclosed || is_inserted

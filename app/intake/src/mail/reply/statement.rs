@@ -1,16 +1,16 @@
 //! Parser for the text after the name of a question: `3, two vacancies`, `n/a no offices`,
 //! `don’t know`.
 //!
-//! A leading number is a level, and the words after it are a note. The line stays open if the
-//! number is part of a word, a date, a range or another scale, or if it may count the next word. A
-//! word inside a sentence is never a level.
+//! A line is read if it begins with exactly a level, followed by punctuation or nothing, and its note
+//! has no other number. Otherwise it is open, and that level is offered.
+//!
+//! **Invariant:** no list of words judges a note. People read it.
 
-use muster_base::language::is_listed;
-use muster_formats::answers::{means_dont_know, states_other_level};
+use muster_formats::answers::means_dont_know;
 
 use super::{
     AnswerForm, AskedLevel, AskedQuestion,
-    line_text::{LineText, words_of},
+    line_text::{LineText, OwnedLineText, words_of},
     vocabulary::WORDS,
 };
 use crate::response::AnswerDoubt;
@@ -66,9 +66,7 @@ pub(super) fn read<'a>(text: LineText<'a>, question: &AskedQuestion) -> Reading<
     let text = if is_text { text } else { without_tag(text, question) };
     let is_answer = |rest: &LineText<'_>| !is_text || rest.without_leading(SEPARATORS).is_empty();
     let without_level = |statement, rest: LineText<'a>| match &question.form {
-        AnswerForm::Levels(levels) if levels.iter().any(|it| has_number_of(rest, it)) => {
-            leave_open(None, text)
-        }
+        AnswerForm::Levels(_) if has_number(rest, "") => leave_open(None, text),
         AnswerForm::Levels(_) | AnswerForm::Number | AnswerForm::Words => {
             with_note(statement, rest)
         }
@@ -132,12 +130,11 @@ fn with_note(statement: Statement, rest: LineText<'_>) -> Reading<'_> {
     let after = |sign: char| rest.normalized().strip_prefix(sign).unwrap_or_default();
     let is_compound =
         after('-').starts_with(char::is_alphanumeric) || after(':').starts_with(char::is_numeric);
-    let may_count = !is_set_off(rest) && note.strip_any(&WORDS.uncountable).is_none();
     let comment = if clause.is_empty() { "" } else { note.typed().trim_end_matches([',', ';']) };
     Reading {
         statement: Some(statement),
         comment,
-        doubt: (is_compound || may_count).then_some(AnswerDoubt::Unclear),
+        doubt: (is_compound || !is_set_off(rest)).then_some(AnswerDoubt::Unclear),
     }
 }
 
@@ -156,13 +153,10 @@ fn read_not_applicable<'a>(reason: LineText<'a>, question: &AskedQuestion) -> Re
     if reason.is_empty() {
         return refused(AnswerDoubt::NoReason);
     }
-    let may_have_level = numbers(reason.normalized()).any(|it| it.len() == 1);
     Reading {
         statement: Some(Statement::NotApplicable(reason.typed().to_owned())),
         comment: "",
-        // “Not applicable yet” means that nothing is in place.
-        doubt: (may_have_level || reason.strip_any(&WORDS.yet).is_some())
-            .then_some(AnswerDoubt::Unclear),
+        doubt: has_number(reason, "").then_some(AnswerDoubt::Unclear),
     }
 }
 
@@ -184,51 +178,31 @@ fn read_level<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Reading<'a> {
     let is_no_level =
         rest.normalized().starts_with("):") || rest.normalized().trim_start().starts_with('%');
     let rest = without_level_text(rest, levels.get(level));
-    if is_no_level || names_rival(rest, level, levels) || continues_number(rest) {
+    // “3 = Partial” names two levels.
+    let has_other_label =
+        strip_label(rest.without_leading(SEPARATORS).without_leading(&['(']), levels)
+            .is_some_and(|(_, after)| is_set_off(after));
+    if is_no_level
+        || has_other_label
+        || has_number(rest, levels.get(level).map_or("", |it| &it.number))
+    {
         return leave_open(None, text);
-    }
-    if takes_level_back(rest) {
-        return Reading {
-            statement: None,
-            comment: text.typed(),
-            doubt: Some(AnswerDoubt::Unclear),
-        };
     }
     with_note(Statement::Level(level), rest)
 }
 
-/// Returns whether the note after a level says that it lies ahead, or that the sender doesn't know:
-/// “4 - planned for Q3”, “5, no idea really”. In “3, don't know about the warehouse”, the doubt
-/// concerns only a part.
-fn takes_level_back(rest: LineText<'_>) -> bool {
-    let note = rest.without_leading(SEPARATORS).without_leading(&['(']);
-    let count_words = |text: LineText<'_>| words_of(text.normalized()).split_whitespace().count();
-    note.strip_any(&WORDS.not_yet).is_some()
-        || strip_dont_know(note).is_some_and(|it| count_words(it) <= 1)
+/// Returns whether `note` has a number other than `own`. Neither a year nor “2FA” is one.
+fn has_number(note: LineText<'_>, own: &str) -> bool {
+    let is_number = |it: &str| it.len() <= MAX_DIGITS && it.bytes().all(|it| it.is_ascii_digit());
+    words_of(note.normalized()).split_whitespace().any(|it| it != own && is_number(it))
 }
 
-/// Returns whether the text after `level` offers a second one: “2 or 3”, “2, maybe 3”, “3 =
-/// Partial”, “4 (target), 2 (today)”. Other numbers in a note that is set off, as in “4, up from
-/// 3”, belong to the note.
-fn names_rival(rest: LineText<'_>, level: usize, levels: &[AskedLevel]) -> bool {
-    let plain = words_of(rest.normalized());
-    let words: Vec<&str> = plain.split_whitespace().collect();
-    let is_link = |word: &str| WORDS.range.contains(&word) || WORDS.hedges.contains(&word);
-    let is_rival = |other: &AskedLevel| {
-        let position = words.iter().position(|it| *it == other.number);
-        let before = words.get(..position.unwrap_or(0)).unwrap_or_default();
-        let is_linked = before.is_empty() || before.iter().rev().take(2).any(|it| is_link(it));
-        has_number_of(rest, other) && (is_linked || !is_set_off(rest))
-    };
-    let is_stated = |other: &AskedLevel| {
-        let mut names = other.labels.iter().chain([&other.number]).filter(|it| !it.is_empty());
-        names.any(|name| {
-            let name = super::normalize(name).to_lowercase();
-            states_other_level(rest.normalized(), |it| it == name)
-        })
-    };
-    let mut others = levels.iter().enumerate().filter(|&(index, _)| index != level);
-    others.any(|(_, other)| is_rival(other) || is_stated(other))
+/// Returns the note after “same” or “no change”, if `words` are exactly such an answer.
+pub(crate) fn strip_same(words: &str) -> Option<String> {
+    let line = OwnedLineText::new(words);
+    let rests = WORDS.same.iter().filter_map(|it| line.text().strip_word(it));
+    let rest = rests.rev().find(|it| is_set_off(*it) && !has_number(*it, ""))?;
+    Some(rest.without_leading(SEPARATORS).without_leading(&['!']).typed().to_owned())
 }
 
 /// Like [`split_number`] for `3/5`, where 5 is the highest level. `4/5` may be a range.
@@ -237,44 +211,6 @@ fn split_share<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Option<(&'a str
     let (number, _) = text.normalized().split_once('/')?;
     let (top, rest) = split_number(text.after(number.len() + 1))?;
     (top == highest.number && number != second.number && is_set_off(rest)).then_some((number, rest))
-}
-
-/// Returns whether the first clause of `rest` is about the number before it, and so is no reason:
-/// “1. March”, “3 (out of 10)”, “3, two to three”. Numbers that count something, as in “two or
-/// three people”, are part of a reason.
-fn continues_number(rest: LineText<'_>) -> bool {
-    let mut clauses = rest.without_leading(SEPARATORS).normalized().split([',', ';', '.', ')']);
-    let clause = words_of(clauses.next().unwrap_or_default());
-    let words: Vec<&str> = clause.split_whitespace().collect();
-    let is_numeral = |word: &str| WORDS.numerals.values().any(|it| it.contains(&word));
-    let is_number =
-        |word: &str| word.parse::<u8>().is_ok() || is_numeral(word) || is_listed(word, WORDS.ten);
-    let is_date = rest.normalized().starts_with('.')
-        && words.first().is_some_and(|word| is_listed(word, WORDS.months));
-    let is_range = words.split(|it| WORDS.hedges.contains(it)).any(|part| {
-        matches!(*part, [.., low, link, high] if is_numeral(low) && WORDS.range.contains(&link) && is_numeral(high))
-    });
-    let begins_with_scale = matches!(words[..], [of, top, ..] if is_listed(of, WORDS.before_top) && is_number(top))
-        || matches!(words[..], [max, top] if is_listed(max, WORDS.maximum) && is_number(top))
-        || matches!(words[..], [top, being, ..] if is_number(top) && is_listed(being, WORDS.after_top));
-    let names_scale = begins_with_scale
-        || words.array_windows().any(|&[scale, link, end]| {
-            is_listed(scale, WORDS.scale) && is_listed(link, WORDS.after_scale) && is_number(end)
-        });
-    is_date || is_range || names_scale
-}
-
-/// Returns whether a note has the number of `level`: in digits, but not as in “2FA”, or as in
-/// “maybe three”.
-fn has_number_of(note: LineText<'_>, level: &AskedLevel) -> bool {
-    let plain = words_of(note.normalized());
-    let words: Vec<&str> = plain.split_whitespace().collect();
-    let is_numeral = |word: &str| {
-        let found = WORDS.numerals.iter().find(|(_, names)| names.contains(&word));
-        found.is_some_and(|(number, _)| level.number.parse::<u8>() == Ok(*number))
-    };
-    words.contains(&level.number.as_str())
-        || matches!(words[..], [last] | [_, last] if is_numeral(last))
 }
 
 /// Returns the level whose label begins the text, and the rest of the text. The longest label is

@@ -182,15 +182,14 @@ fn a_number_that_is_part_of_a_word_or_a_sentence_stays_open() {
         ("S1: 2-factor login everywhere", "S1~2 (factor login everywhere)"),
         ("S1: 2 - two vacancies", "S1=2 (two vacancies)"),
         ("S1: 2-Partial", "S1=2"),
-        ("S1: 3-6 people", "S1~3 (6 people)"),
-        ("S1: 3:30 each day", "S1~3 (30 each day)"),
+        ("S1: 3-6 people", "S1? 3-6 people"),
+        ("S1: 3:30 each day", "S1? 3:30 each day"),
     ]);
 }
 
 #[test]
 fn a_note_with_another_level_makes_an_answer_unclear() {
     assert_read(&[
-        ("S1: 2, maybe three", "S1? 2, maybe three"),
         ("S1: don't know, probably 2", "S1? don't know, probably 2"),
         ("S1: unchanged, or 3 by now", "S1? unchanged, or 3 by now"),
         ("S1: 2, we have one", "S1=2 (we have one)"),
@@ -221,66 +220,22 @@ fn a_line_that_begins_with_a_name_is_an_answer_or_unclear() {
 }
 
 #[test]
-fn a_number_in_a_date_a_range_or_another_scale_is_no_level() {
-    let unclear = "out of 10|von zehn Punkten|on a scale of 10|zwei bis drei|two or three, it varies|\
-        max 10|10 being best|that is out of 10|two to three I think|zwei bis drei denke ich";
-    let reasons = "out of date|von 2019|two or three people know|a team of 12|since March|Marketing does it|\
-        Jan does it alone|Marc left|May need a refresh|one large-scale exercise";
-    for level in 1..=3 {
-        for gap in [", ", " - ", ". ", "; "] {
-            for words in unclear.split('|').map(|it| format!("{level}{gap}{it}")) {
-                assert_read(&[(&format!("S1: {words}"), &format!("S1? {words}"))]);
-            }
-            for reason in reasons.split('|') {
-                assert_read(&[(
-                    &format!("S1: {level}{gap}{reason}"),
-                    &format!("S1={level} ({reason})"),
-                )]);
-            }
+fn a_line_is_read_unless_its_note_has_another_number_whatever_its_words() {
+    let open = "out of 10|max 10|2 or 3|target, 1 today|up from 2|we hired 12 people";
+    let read =
+        "planned for Q3|no idea really|maybe three|von 2019|2FA is missing|that is our target";
+    for gap in [", ", " - ", ". ", "; "] {
+        for words in open.split('|').map(|it| format!("3{gap}{it}")) {
+            assert_read(&[(&format!("S1: {words}"), &format!("S1? {words}"))]);
+        }
+        for note in read.split('|') {
+            assert_read(&[(&format!("S1: 3{gap}{note}"), &format!("S1=3 ({note})"))]);
         }
     }
     assert_read(&[
-        ("S1: 3 (out of 10)", "S1? 3 (out of 10)"),
-        ("S1: 1. March we start", "S1? 1. March we start"),
-        ("S1: 1 never done", "S1=1 (never done)"),
-        ("S1: 2 they ask late", "S1=2 (they ask late)"),
-        ("S1: 1, March was bad", "S1=1 (March was bad)"),
-    ]);
-}
-
-#[test]
-fn a_level_that_its_note_takes_back_stays_open() {
-    let notes = "planned for Q3|by the end of the year|no idea really|dont know|or rather two|geplant für Mai";
-    for note in notes.split('|') {
-        for line in ["S1: 3, #", "S1: 3 - #", "S1: Defined (#)"].map(|it| it.replace('#', note)) {
-            let read = summary(&asked(), &asked().parse_reply(&line));
-            assert!(read.starts_with("S1?"), "{line}: {read}");
-        }
-    }
-    assert_read(&[
-        ("S1: 2, more staff is planned", "S1=2 (more staff is planned)"),
-        ("S1: 3, don't know about the warehouse", "S1=3 (don't know about the warehouse)"),
-    ]);
-}
-
-#[test]
-fn a_line_with_two_levels_stays_open() {
-    let patterns = "A (target), B (today)|A (today), B (target)|A - target, B today|A, currently B|\
-        A (Ziel), heute B|A; in practice B|A (on paper), B in practice|A, target: B|A (B)";
-    let names = [["1", "Ad hoc"], ["2", "Partial"], ["3", "Defined"]];
-    for (one, other) in [(0, 1), (1, 0), (2, 0), (2, 1)] {
-        for (first, second) in [(0, 0), (0, 1), (1, 0), (1, 1)] {
-            for pattern in patterns.split('|') {
-                let line = pattern.replace('B', "#").replace('A', names[one][first]);
-                let line = format!("S1: {}", line.replace('#', names[other][second]));
-                let read = summary(&asked(), &asked().parse_reply(&line));
-                assert!(read.starts_with("S1?"), "{line}: {read}");
-            }
-        }
-    }
-    assert_read(&[
-        ("S1: 3, up from 2", "S1=3 (up from 2)"),
-        ("S1: 3, we hired 2 people", "S1=3 (we hired 2 people)"),
-        ("S1: 3, with partial cover at night", "S1=3 (with partial cover at night)"),
+        ("S1: 1 never done", "S1~1 (never done)"),
+        ("S1: -1", "S1~1"),
+        ("S1 -1", "S1~1"),
+        ("S1 - 1", "S1=1"),
     ]);
 }

@@ -4,7 +4,8 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use muster_core::{
-    brief::{Brief, BriefCheck, DimensionRatings, QuestionRating, cause_label, suggest_fix},
+    brief::{Brief, DimensionRatings, QuestionRating, cause_label},
+    finding::{BriefCheck, suggest_fix},
     plan::PlanFinding,
     text::{
         i18n::tr,
@@ -81,7 +82,10 @@ pub(super) fn compose_subjects(
     let others = subjects.extract_if(.., |it| is_long && !it.needs_row());
     let mut named: BTreeMap<_, Vec<&str>> = BTreeMap::new();
     for Subject { value, .. } in others {
-        named.entry((Reverse(value.position), describe_level(value))).or_default().push(&value.subject);
+        named
+            .entry((Reverse(value.position), describe_level(value)))
+            .or_default()
+            .push(&value.subject);
     }
     subjects.sort_by_cached_key(|subject| {
         let place = facts.plan.shortfalls.iter().position(|it| it.question == subject.value.id);

@@ -28,8 +28,6 @@ pub struct AnswerCard {
     pub text: String,
     /// Help; may be empty.
     pub guidance: String,
-    /// Sentence about levels that include lower ones; may be empty.
-    pub level_note: String,
     /// The decision or check of an earlier review that still counts, and the actions that were done
     /// since.
     pub since_last_time: Vec<String>,
@@ -161,7 +159,6 @@ impl AnswerCard {
             .chain(brief::describe_done_actions(context.workspace, context.review, question))
             .collect(),
             guidance: context.framework.localized(&node.guidance).to_owned(),
-            level_note: context.framework.level_note(node).unwrap_or_default().to_owned(),
             kind,
             answer: answer.cloned(),
             note: context.note(question).to_owned(),

@@ -321,7 +321,6 @@ mod tests {
         stored: Option<&Answer>,
     ) -> Result<Option<Answer>, FieldProblem> {
         let card = AnswerCard {
-            level_note: String::new(),
             routine_test: None,
             is_recurring: false,
             id: "staffing.capacity".parse().unwrap(),

@@ -23,13 +23,10 @@ use super::row::{AreaChoices, Row, RowView, describe_work};
 use crate::{
     page::ShownReview,
     theme,
-    widgets::{field, layout, picker, popup, table, text},
+    widgets::{Button, field, layout, picker, popup, table, text},
 };
 
-/// Height that the rows get even in a small window.
-const MIN_HEIGHT: f32 = 140.0;
-
-/// The rows, and the field below them.
+/// The rows, and the field above them.
 #[derive(Debug)]
 pub(super) struct PeopleList {
     rows: Vec<Row>,
@@ -37,6 +34,8 @@ pub(super) struct PeopleList {
     typed: String,
     /// Number of rows that no longer follow the field.
     settled: usize,
+    /// Whether the field has yet to get the keyboard.
+    is_new: bool,
     /// The way of answering that was chosen for all, and that new rows get; `None` for Muster.
     pub(super) route: Option<AnswerRoute>,
     /// Role of those who answer in Muster.
@@ -63,6 +62,7 @@ impl PeopleList {
             rows: Vec::new(),
             typed: String::new(),
             settled: 0,
+            is_new: true,
             route: None,
             role: Role::Respondent,
             is_collecting: true,
@@ -129,7 +129,7 @@ impl PeopleList {
     }
 
     /// Gives the area Other to all whose share is still open.
-    pub(super) fn choose_other(&mut self, areas: &[Area]) {
+    fn choose_other(&mut self, areas: &[Area]) {
         for Row { person, .. } in &mut self.rows {
             if assignment::is_share_open(person.share.as_ref(), areas) {
                 person.share = Some(Share::Area(Area::Other));
@@ -137,44 +137,76 @@ impl PeopleList {
         }
     }
 
-    /// Draws the list. The rows scroll if they need more than `room`. Returns the position at which
-    /// they end.
-    pub(super) fn ui(&mut self, ui: &mut Ui, view: ListView<'_>, room: f32) -> f32 {
-        if self.rows.is_empty() {
-            text::caption(ui, tr!("collect-add-list"));
-        } else {
-            let height = room.floor().max(MIN_HEIGHT);
-            let scroll = egui::ScrollArea::vertical()
-                .id_salt("people")
-                .max_height(height)
-                .min_scrolled_height(height)
-                .auto_shrink([false, true]);
-            scroll.stick_to_bottom(!self.typed.is_empty()).show(ui, |ui| self.draw_rows(ui, view));
-        }
-        let end = ui.cursor().top();
-        self.draw_field(ui);
-        ui.add_space(theme::XS);
-        end
-    }
-
-    fn draw_rows(&mut self, ui: &mut Ui, view: ListView<'_>) {
+    /// Draws the rows by the areas that their titles suggest, the undecided first. A choice moves
+    /// no row.
+    pub(super) fn draw_rows(&mut self, ui: &mut Ui, view: ListView<'_>) {
         let mut assigned = view.shares.newcomers.iter();
-        let asks_invitees = self.asks_invitees();
-        let mut number = 0_usize;
-        ui.spacing_mut().item_spacing.y = 3.0;
-        self.rows.retain_mut(|row| {
-            number += 1;
+        let areas = view.choices.map_or_default(|it| it.areas.as_slice());
+        let mut lines = Vec::new();
+        for (row, number) in self.rows.iter().zip(1..) {
             let is_known = view.known.contains(&row.person.contact);
             let nodes = if is_known { None } else { assigned.next() };
-            let choices = view.choices.filter(|_| row.route.is_some() || asks_invitees);
+            let choices = view.choices.filter(|_| self.is_asked(row));
             let share = choices.zip(nodes.map(|it| it.iter().cloned().collect()));
-            let row_view = RowView { number, is_known, has_routes: view.has_routes, share };
-            layout::rule(ui);
-            !layout::keyed(ui, number, |ui| row.ui(ui, &row_view)).inner
+            let group = row.suggested.filter(|it| areas.contains(it));
+            lines.push(RowView { number, is_known, has_routes: view.has_routes, share, group });
+        }
+        lines.sort_by_key(|it| it.group);
+        let mut removed = None;
+        ui.scope(|ui| {
+            ui.spacing_mut().item_spacing.y = 0.0;
+            for group in lines.chunk_by(|one, next| one.group == next.group) {
+                if let Some((choices, line)) =
+                    view.choices.zip(group.iter().find(|it| it.share.is_some()))
+                {
+                    self.draw_heading(ui, view.known, choices, line.group);
+                }
+                for line in group {
+                    let Some(row) = self.rows.get_mut(line.number - 1) else { continue };
+                    layout::rule(ui);
+                    if layout::keyed(ui, line.number, |ui| row.ui(ui, line)).inner {
+                        removed = Some(line.number - 1);
+                    }
+                }
+            }
+        });
+        if let Some(index) = removed {
+            self.rows.remove(index);
+        }
+    }
+
+    fn draw_heading(
+        &mut self,
+        ui: &mut Ui,
+        known: &KnownPeople,
+        choices: &AreaChoices<'_>,
+        area: Option<Area>,
+    ) {
+        ui.horizontal(|ui| {
+            ui.set_min_height(theme::FIELD);
+            let undecided = if choices.areas.is_empty() {
+                tr!("collect-add-choose")
+            } else {
+                tr!("collect-add-undecided")
+            };
+            text::strong(ui, area.map_or(undecided, assignment::area_name));
+            if let Some(area) = area {
+                text::muted(
+                    ui,
+                    &describe_work(choices.shown, &area.nodes(choices.shown.framework)),
+                );
+                return;
+            }
+            // A row needs an area first, or one click would give all of a team three questions.
+            let (open, chosen) = self.find_open(known, &choices.areas);
+            let is_offered = !open.is_empty() && chosen > 0 && choices.areas.contains(&Area::Other);
+            if is_offered && Button::link(tr!("collect-add-other")).ui(ui).clicked() {
+                self.choose_other(&choices.areas);
+            }
         });
     }
 
-    fn draw_field(&mut self, ui: &mut Ui) {
+    pub(super) fn draw_field(&mut self, ui: &mut Ui) {
         let hint = if self.rows.is_empty() {
             tr!("collect-add-list-hint")
         } else {
@@ -182,11 +214,14 @@ impl PeopleList {
         };
         let name = tr!("collect-add-list");
         let field = field::bare_area(ui, name, hint, 1, &mut self.typed).accessible_name(name);
+        if std::mem::take(&mut self.is_new) {
+            field.request_focus();
+        }
         if field.changed() {
             self.rows.truncate(self.settled);
             for person in people_list::parse(&self.typed) {
                 if !self.rows.iter().any(|it| people_list::is_repeat(&it.person, &person)) {
-                    self.rows.push(Row { person, route: self.route });
+                    self.rows.push(Row::new(person, self.route));
                 }
             }
             ui.ctx().request_repaint();

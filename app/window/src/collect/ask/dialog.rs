@@ -174,8 +174,7 @@ impl AskDialog {
         );
     }
 
-    /// Draws the choice of the mail program, and offers the parts of the current mail that it
-    /// doesn't get by itself.
+    /// Offers the parts of the current mail that the mail program doesn't get by itself.
     fn draw_way(
         &mut self,
         ui: &mut Ui,
@@ -185,12 +184,7 @@ impl AskDialog {
         if self.medium == RequestMedium::Sheets || self.rows.is_empty() || self.needs_form_file() {
             return;
         }
-        let ways = [MailWay::File, MailWay::NewMail, MailWay::Copy].map(|it| (it, it.label()));
-        let mut way = cx.state.settings.mail_way;
-        if picker::one_of(ui, tr!("ask-way"), &mut way, ways) {
-            cx.push_effect(Effect::ChangeSetting(SettingChange::MailWay(way)));
-            self.failure = None;
-        }
+        let way = cx.state.settings.mail_way;
         if way == MailWay::Copy {
             let is_shared = data::recipients(&self.rows, self.current).len() > 1;
             let address =
@@ -247,7 +241,9 @@ impl AskDialog {
             ui.add_space(theme::S);
             if next.is_some() && n > 0 {
                 is_sent = Button::link(&tr!("status-sent-some", n = n)).ui(ui).clicked();
-            } else if let Some(outcome) = self.written.value() {
+            } else if let Some(outcome) = self.written.value()
+                && self.medium == RequestMedium::Sheets
+            {
                 text::small(ui, &outcome.headline);
             }
         });
@@ -301,6 +297,19 @@ impl AskDialog {
         }
         if ui.add_enabled_ui(!files.is_empty(), |ui| is_chosen(ui, tr!("files-show"))).inner {
             cx.effects.extend(files.first().map(|it| Effect::ShowInFolder(it.path.clone())));
+        }
+        // Settings has this too, but leaving the dialog would discard what was typed.
+        if self.medium != RequestMedium::Sheets {
+            ui.add_space(theme::S);
+            text::caption(ui, tr!("ask-way"));
+            for way in MailWay::ALL {
+                if picker::list_entry(ui, way == cx.state.settings.mail_way, way.label()).clicked()
+                {
+                    cx.push_effect(Effect::ChangeSetting(SettingChange::MailWay(way)));
+                    self.failure = None;
+                    ui.close();
+                }
+            }
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The question how to sync, which comes before the first invitation.
+//! The question how to sync, which comes before the first invitation: on the page that adds people,
+//! or else as a dialog.
 
 use egui::Ui;
 use muster_core::{
@@ -47,6 +48,10 @@ pub(super) struct WayQuestion {
 }
 
 impl WayQuestion {
+    fn syncs(&self, synced: &SyncedWorkspace) -> bool {
+        !self.is_direct_off || synced.sync.can_be_served()
+    }
+
     fn parse(&self) -> Result<DirectSync, &'static str> {
         if self.is_direct_off {
             return Ok(DirectSync::Off);
@@ -89,37 +94,68 @@ fn draw_question(
     activity: SyncActivity,
 ) {
     let title = tr!("invite-way-question");
-    let workspace = synced.workspace.id;
     let why_not = cx.read_only().or(activity.in_folders.then_some(tr!("people-under-way")));
-    let syncs = !cx.page_state.invite.way.is_direct_off || synced.sync.can_be_served();
     let result = dialog::show(ui, title, super::DIALOG_WIDTH, |ui| {
         dialog::head(ui, title, "");
-        dialog::scrolled(ui, |ui| {
-            card(ui, |ui| draw_direct_switch(ui, &mut cx.page_state.invite.way));
-            card(ui, |ui| draw_folder_switch(ui, cx, synced, why_not));
-            if syncs {
-                cx.page_state.invite.way.background.ui(ui, cx.state.background);
-            }
-            if syncs && synced.sync.safety.key == KeyProtection::Passphrase {
-                text::small(ui, tr!("delivery-background-passphrase"));
-            }
-        });
-        let why_not = why_not.or(cx.page_state.invite.way.parse().err());
+        dialog::scrolled(ui, |ui| draw_switches(ui, cx, synced, why_not));
+        let why_not = why_not.or(find_problem(cx, synced));
         // Enter may be meant for the previous form, and must not give consent.
         dialog::confirm(
             ui,
             Button::primary(tr!("state-direct-continue")).why_not(why_not).ignores_enter(),
         )
     });
-    match (result, cx.page_state.invite.way.parse()) {
-        (DialogResult::Open, _) => {}
-        (DialogResult::With(true), Ok(direct)) => {
-            if syncs {
-                cx.effects.extend(cx.page_state.invite.way.background.confirm());
-            }
-            cx.page_state.invite.way.saving = cx.start(SetDirectSync { workspace, direct });
+    match result {
+        DialogResult::Open => {}
+        DialogResult::With(true) => confirm(cx, synced),
+        DialogResult::Dismissed | DialogResult::With(_) => cx.page_state.invite.wanted = None,
+    }
+}
+
+/// Draws the question as part of a page, unless it is answered.
+pub(crate) fn draw_on_page(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    synced: &SyncedWorkspace,
+) {
+    if synced.needs_sync_choice() {
+        text::heading(ui, tr!("invite-way-question"));
+        draw_switches(ui, cx, synced, cx.read_only());
+    }
+}
+
+/// Returns the reason why the input doesn't answer the question.
+pub(crate) fn find_problem(
+    cx: &PageContext<'_, PageState>,
+    synced: &SyncedWorkspace,
+) -> Option<&'static str> {
+    cx.page_state.invite.way.parse().err().filter(|_| synced.needs_sync_choice())
+}
+
+/// Saves the answer, unless there is one already.
+pub(crate) fn confirm(cx: &mut PageContext<'_, PageState>, synced: &SyncedWorkspace) {
+    let way = &mut cx.page_state.invite.way;
+    let Some(direct) = way.parse().ok().filter(|_| synced.needs_sync_choice()) else { return };
+    if way.syncs(synced) {
+        cx.effects.extend(way.background.confirm());
+    }
+    cx.page_state.invite.way.saving =
+        cx.start(SetDirectSync { workspace: synced.workspace.id, direct });
+}
+
+fn draw_switches(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, PageState>,
+    synced: &SyncedWorkspace,
+    why_not: Option<&str>,
+) {
+    card(ui, |ui| draw_direct_switch(ui, &mut cx.page_state.invite.way));
+    card(ui, |ui| draw_folder_switch(ui, cx, synced, why_not));
+    if cx.page_state.invite.way.syncs(synced) {
+        cx.page_state.invite.way.background.ui(ui, cx.state.background);
+        if synced.sync.safety.key == KeyProtection::Passphrase {
+            text::small(ui, tr!("delivery-background-passphrase"));
         }
-        (DialogResult::Dismissed | DialogResult::With(_), _) => cx.page_state.invite.wanted = None,
     }
 }
 

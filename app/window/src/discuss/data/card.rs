@@ -6,8 +6,9 @@ use muster_base::{
     time::Timestamp,
 };
 use muster_core::{
-    brief::{BriefCheck, describe_done_actions},
+    brief::describe_done_actions,
     discuss::discussion::{AgreementState, agreement_state},
+    finding::BriefCheck,
     text::{
         i18n::tr,
         labels::{self, PersonLabel},

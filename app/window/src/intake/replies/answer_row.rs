@@ -38,8 +38,11 @@ impl AnswerRow<'_> {
     pub(super) fn ui(self, ui: &mut Ui) -> ReceivedAnswer {
         let Self { framework, question, row } = self;
         let mut answer = row.answer.clone();
-        let is_unclear =
-            row.is_open() || matches!(row.state, RowState::Outdated | RowState::Unasked);
+        let is_blank =
+            row.state == RowState::LeftOut && answer.choice.is_none() && answer.words.is_empty();
+        let is_unclear = row.is_open()
+            || is_blank
+            || matches!(row.state, RowState::Outdated | RowState::Unasked);
         let words = |ui: &mut Ui| {
             ui.spacing_mut().interact_size.y = 0.0;
             ui.horizontal_wrapped(|ui| {
@@ -52,6 +55,9 @@ impl AnswerRow<'_> {
                 .on_hover_text(labels::question_title(framework, question));
             if row.state == RowState::Taken {
                 text::optional(ui, text::small_line, row.answer.note());
+            }
+            if let Some(last) = row.last.as_ref().filter(|_| !row.answer.repeats_last) {
+                text::small_line(ui, &tr!("ask-last-time", answer = self.label(last)));
             }
             if row.state != RowState::LeftOut {
                 text::optional(
@@ -90,6 +96,11 @@ impl AnswerRow<'_> {
             }
             Some(_) | None => answer.words_with_note(),
         }
+    }
+
+    fn levels(self) -> Vec<AnswerValue> {
+        let levels = self.framework.scale_of(self.question).into_iter().flat_map(Scale::levels);
+        levels.map(|it| AnswerValue::Option(it.id.clone())).collect()
     }
 
     fn menu_name(self) -> String {
@@ -138,7 +149,10 @@ impl AnswerRow<'_> {
 
     /// Draws a button for each value that the words may mean.
     fn draw_candidates(self, ui: &mut Ui, answer: &mut ReceivedAnswer) {
-        let values = answer.candidates(self.framework.scale_of(self.question));
+        let mut values = answer.candidates(self.framework.scale_of(self.question));
+        if values.is_empty() {
+            values = self.levels();
+        }
         let has_room =
             values.iter().map(|it| self.label(it).len()).sum::<usize>() <= MAX_BUTTON_TEXT;
         for value in values {
@@ -153,9 +167,7 @@ impl AnswerRow<'_> {
 
     fn draw_menu(self, ui: &mut Ui, answer: &mut ReceivedAnswer) {
         let scale = self.framework.scale_of(self.question);
-        let levels = scale.into_iter().flat_map(Scale::numbered_levels);
-        let mut values: Vec<_> =
-            levels.map(|(_, level)| AnswerValue::Option(level.id.clone())).collect();
+        let mut values = self.levels();
         values.push(AnswerValue::DontKnow);
         if scale.is_none_or(|it| it.na == Permission::Allow) {
             values.push(AnswerValue::NotApplicable { reason: String::new() });
@@ -166,6 +178,14 @@ impl AnswerRow<'_> {
             if picker::list_entry(ui, is_chosen, &self.label(&value)).clicked() {
                 answer.choose(value);
             }
+        }
+        let before = self.row.before.as_ref();
+        let has_note = !answer.note().is_empty() || before.is_some_and(|it| !it.note.is_empty());
+        if let Some(value) = answer.entry.value.clone().or(before.map(|it| it.value.clone()))
+            && has_note
+            && picker::list_entry(ui, false, tr!("reply-remove-note")).clicked()
+        {
+            answer.remove_note(value);
         }
         if picker::list_entry(ui, false, tr!("reply-leave-out")).clicked() {
             answer.decide(AnswerChoice::LeaveOut);

@@ -1,7 +1,9 @@
 //! One reply: its text beside its answers, the question about its sender, and the parts that
 //! weren't read.
 
-use egui::{CornerRadius, Shape, Stroke, Ui};
+use std::collections::BTreeSet;
+
+use egui::{CornerRadius, Rect, RichText, Shape, Stroke, Ui};
 use muster_core::{
     import::merge::OlderValues,
     text::{
@@ -29,8 +31,30 @@ use crate::{
 /// Largest number of lines above the answers. A longer text goes below them, so that they stay in
 /// sight.
 const MAX_LINES_ABOVE: usize = 4;
-/// Largest number of lines below the answers. The menu offers the whole text.
-const MAX_LINES_BELOW: usize = 100;
+/// Height of the strips by which the parts of a reply that were in view are noted.
+const STRIP: f32 = 8.0;
+
+/// The part of a reply that is shown, and that has been in view.
+#[derive(Debug, Clone, Default)]
+struct Folding {
+    shows_all_questions: bool,
+    shows_whole_text: bool,
+    seen_strips: BTreeSet<u16>,
+}
+
+impl Folding {
+    /// Notes the strips of `card` that are in view. Returns whether all of them have been.
+    fn note_view(&mut self, ui: &Ui, card: Rect) -> bool {
+        let middle = |strip: u16| f32::from(strip).mul_add(STRIP, card.top() + STRIP / 2.0);
+        let strips = || (0..=u16::MAX).take_while(|it| middle(*it) < card.bottom());
+        // Behind a dialog, and while sizes are measured, nothing can be read.
+        if !ui.is_sizing_pass() && ui.memory(|it| it.top_modal_layer().is_none()) {
+            let view = ui.clip_rect().y_range();
+            self.seen_strips.extend(strips().filter(|it| view.contains(middle(*it))));
+        }
+        strips().all(|it| self.seen_strips.contains(&it))
+    }
+}
 
 /// A reply as it compares with the recorded answers.
 #[derive(Debug, Clone, Copy)]
@@ -39,12 +63,12 @@ pub(super) struct ShownReply<'a> {
 }
 
 impl<'a> ShownReply<'a> {
-    pub(super) fn response(self) -> &'a ReceivedResponse {
+    fn response(self) -> &'a ReceivedResponse {
         &self.previewed.response
     }
 
     /// Counts its clear answers, or names the state that it reports.
-    pub(super) fn summary(self) -> String {
+    fn summary(self) -> String {
         let n = self.previewed.changes.len() + self.previewed.same;
         if n == 0
             && let Some(outdated) = describe::outdated(self.previewed)
@@ -56,7 +80,7 @@ impl<'a> ShownReply<'a> {
     }
 
     /// Says what needs the user's attention, if anything does.
-    pub(super) fn open_matter(self) -> Option<String> {
+    fn open_matter(self) -> Option<String> {
         if self.previewed.obstacle.is_some() && self.response().has_answers() {
             return Some(tr!("reply-on-hold").to_owned());
         }
@@ -67,23 +91,54 @@ impl<'a> ShownReply<'a> {
     /// Draws the reply, and stores the user's decisions in `state`.
     pub(super) fn ui(self, ui: &mut Ui, state: &mut RepliesState, workspace: &Workspace) {
         let mut edited = self.response().clone();
+        let id = ui.make_persistent_id(("reply", state.times_opened));
+        let mut folding: Folding = ui.data(|it| it.get_temp(id)).unwrap_or_default();
         self.draw_doubt(ui, workspace, &mut edited);
         let colors = theme::colors(ui);
         let line = Stroke::new(1.0, colors.line);
-        layout::card_frame(colors).inner_margin(0).show(ui, |ui| {
+        let card = layout::card_frame(colors).inner_margin(0).show(ui, |ui| {
             ui.spacing_mut().item_spacing.y = 0.0;
             let background = ui.painter().add(Shape::Noop);
-            self.draw_head(ui, state, workspace, &mut edited);
+            self.draw_head(ui, (state, &mut folding), workspace, &mut edited);
             layout::keyed(ui, "offer", |ui| self.draw_offer(ui, &mut edited));
-            self.draw_body(ui, state, workspace, &mut edited);
+            self.draw_body(ui, (state, &mut folding), workspace, &mut edited);
             let (left, _) = ui.min_rect().split_left_right_at_fraction(split_row::WORDS_SHARE);
             let corners = CornerRadius { ne: 0, se: 0, ..theme::CORNER_CARD.into() };
             ui.painter().set(background, Shape::rect_filled(left, corners, colors.page));
             ui.painter().vline(left.right(), left.y_range(), line);
         });
+        edited.context.is_read |= folding.note_view(ui, card.response.rect);
+        ui.data_mut(|it| it.insert_temp(id, folding));
+        self.draw_rest(ui, workspace, &mut edited);
         if edited != *self.response() {
             state.replace(self.response(), Some(edited));
         }
+    }
+
+    /// Asks what it means that the reply leaves last time's answers open. Only the user can tell, so
+    /// neither choice is preset, and neither records anything.
+    fn draw_rest(self, ui: &mut Ui, workspace: &Workspace, edited: &mut ReceivedResponse) {
+        let (n, context) = (self.previewed.rest, &edited.context);
+        if n == 0 && !context.keeps_rest {
+            return;
+        }
+        let chosen = [context.awaits_more, context.keeps_rest].iter().position(|it| *it);
+        let count = if n > 0 { tr!("reply-unanswered", n = n) } else { String::new() };
+        let name = describe::sender_name(workspace, edited);
+        split_row::with_controls(
+            ui,
+            |ui| text::optional(ui, text::muted, &count),
+            |ui| match picker::segmented(
+                ui,
+                &name,
+                &[tr!("reply-wait"), tr!("reply-nothing-else")],
+                chosen,
+            ) {
+                Some(0) => (edited.context.awaits_more, edited.context.keeps_rest) = (true, false),
+                Some(_) => edited.keep_rest(),
+                None => {}
+            },
+        );
     }
 
     /// Says why the reply can't be recorded, and asks who sent it.
@@ -139,7 +194,7 @@ impl<'a> ShownReply<'a> {
     fn draw_head(
         self,
         ui: &mut Ui,
-        state: &mut RepliesState,
+        (state, folding): (&mut RepliesState, &mut Folding),
         workspace: &Workspace,
         edited: &mut ReceivedResponse,
     ) {
@@ -158,16 +213,24 @@ impl<'a> ShownReply<'a> {
         };
         let menu = |ui: &mut Ui| {
             let button = Button::icon_only(icon::ELLIPSIS, tr!("reply-more")).ui(ui);
-            popup::show(&button, |ui| self.draw_menu(ui, state, workspace, edited));
+            popup::show(&button, |ui| self.draw_menu(ui, (state, folding), workspace, edited));
         };
-        let title = |ui: &mut Ui| drop(text::strong(ui, tr!("reply-answers")));
+        let title = |ui: &mut Ui| {
+            ui.spacing_mut().interact_size.y = 0.0;
+            ui.horizontal_wrapped(|ui| {
+                text::strong(ui, &self.summary());
+                if let Some(open) = self.open_matter() {
+                    ui.label(RichText::new(open).color(theme::colors(ui).warn.ink));
+                }
+            });
+        };
         split_row::draw(ui, RowKind::Head, sender, |ui| split_row::with_controls(ui, title, menu));
     }
 
     fn draw_menu(
         self,
         ui: &mut Ui,
-        state: &mut RepliesState,
+        (state, folding): (&mut RepliesState, &mut Folding),
         workspace: &Workspace,
         edited: &mut ReceivedResponse,
     ) {
@@ -176,7 +239,7 @@ impl<'a> ShownReply<'a> {
         };
         let is_new = edited.original.is_some();
         if !edited.context.text.is_empty() {
-            toggle(ui, tr!("reply-whole"), &mut state.shows_whole_text);
+            toggle(ui, tr!("reply-whole"), &mut folding.shows_whole_text);
         }
         if picker::list_entry(ui, false, tr!("reply-discard")).clicked() {
             state.replace(self.response(), None);
@@ -192,7 +255,7 @@ impl<'a> ShownReply<'a> {
     fn draw_body(
         self,
         ui: &mut Ui,
-        state: &mut RepliesState,
+        (state, folding): (&mut RepliesState, &mut Folding),
         workspace: &Workspace,
         edited: &mut ReceivedResponse,
     ) {
@@ -203,10 +266,10 @@ impl<'a> ShownReply<'a> {
         if !above.is_empty() {
             split_row::draw(ui, RowKind::Plain, |ui| draw_lines(ui, &above), |_| {});
         }
-        draw_answers(ui, state, workspace, self.previewed, edited);
+        draw_answers(ui, folding, workspace, self.previewed, edited);
         let has_nothing_else =
             context.remarks.is_empty() && edited.answers.is_empty() && edited.respondent.is_none();
-        let below = if state.shows_whole_text || has_nothing_else {
+        let below = if folding.shows_whole_text || has_nothing_else {
             std::slice::from_ref(&context.text)
         } else {
             &below
@@ -250,9 +313,9 @@ impl<'a> ShownReply<'a> {
     }
 }
 
-pub(super) fn draw_lines(ui: &mut Ui, lines: &[String]) {
+fn draw_lines(ui: &mut Ui, lines: &[String]) {
     ui.spacing_mut().item_spacing.y = 2.0;
-    for line in lines.iter().take(MAX_LINES_BELOW) {
+    for line in lines {
         text::optional(ui, text::body, line);
     }
 }
@@ -272,7 +335,7 @@ fn draw_people(ui: &mut Ui, workspace: &Workspace, edited: &mut ReceivedResponse
 
 fn draw_answers(
     ui: &mut Ui,
-    state: &mut RepliesState,
+    folding: &mut Folding,
     workspace: &Workspace,
     previewed: &PreviewedResponse,
     edited: &mut ReceivedResponse,
@@ -281,7 +344,13 @@ fn draw_answers(
     let Some(framework) = review.and_then(|it| workspace.framework_of(it)) else { return };
     let framework = &framework.in_language(i18n::current_locale().code());
     let mut rows: Vec<&PreviewRow> = previewed.rows.iter().collect();
-    if state.shows_all_questions {
+    // A reply in free words stands beside its open questions.
+    let context = &edited.context;
+    folding.shows_all_questions |= rows.is_empty()
+        && previewed.rest == 0
+        && !context.remarks.is_empty()
+        && context.notices.is_empty();
+    if folding.shows_all_questions {
         rows.extend(&previewed.blank_rows);
         let questions = framework.questions();
         rows.sort_by_cached_key(|row| questions.iter().position(|it| it.id == row.answer.question));
@@ -296,9 +365,9 @@ fn draw_answers(
         }
     }
     // Words such as “2 on both” are answers that only the user can place.
-    if !state.shows_all_questions && !previewed.blank_rows.is_empty() {
+    if !folding.shows_all_questions && !previewed.blank_rows.is_empty() {
         let link = |ui: &mut Ui| {
-            state.shows_all_questions = Button::link(tr!("reply-show-all")).ui(ui).clicked();
+            folding.shows_all_questions = Button::link(tr!("reply-show-all")).ui(ui).clicked();
         };
         split_row::draw(ui, RowKind::Plain, |_| {}, link);
     }

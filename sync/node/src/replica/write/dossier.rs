@@ -13,7 +13,7 @@ use muster_model::{
         free_text::Subject,
     },
     control::{FreeTextScope, op::Role},
-    document::{DocumentKind, Dossier, DossierEdit, SharedDocument},
+    document::{DocumentKind, Dossier, DossierEdit, InvalidEdit, SharedDocument},
     rights::refusal::Refusal,
 };
 use muster_scoring::answer::{Answer, setting::Setting};
@@ -92,7 +92,7 @@ impl Replica {
         Ok(())
     }
 
-    /// Writes entries of the action plan in one edit. An entry sets one field of one action.
+    /// Writes entries of the action plan. An entry sets one field of one action.
     ///
     /// For a member below facilitator, it reports the status of their actions.
     pub(super) fn write_plan(
@@ -173,6 +173,7 @@ impl Replica {
         )
     }
 
+    /// Writes `edits` as one edit of the dossier, or as several if they exceed its limits.
     pub(in crate::replica) fn write_dossier(
         &mut self,
         assessment: AssessmentId,
@@ -184,7 +185,16 @@ impl Replica {
         let author = self.identity.device_id();
         let empty = SharedDocument::new(DocumentKind::Dossier);
         let dossier = self.state.views.dossier(assessment).unwrap_or(Dossier(&empty));
-        let payload = dossier.prepare_edit(author, now, edits).map_err(Refusal::from)?;
+        let payload = dossier.prepare_edit(author, now, edits);
+        if payload == Err(InvalidEdit::TooLarge) && edits.len() > 1 {
+            let mut ids = Vec::new();
+            for half in edits.chunks(edits.len().div_ceil(2)) {
+                ids.extend(self.write_dossier(assessment, half, now)?);
+                self.state.views.process_pending();
+            }
+            return Ok(ids);
+        }
+        let payload = payload.map_err(Refusal::from)?;
         let target = EditTarget { review: None, stream, key };
         Ok(vec![self.write_document_edit(target, payload, now)?])
     }

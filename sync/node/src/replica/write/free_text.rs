@@ -216,7 +216,12 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let me = self.me().ok_or(Refusal::NotAdmitted)?;
-        let mut ids = self.write_changes(review, changes, now)?;
+        let mut ids = Vec::new();
+        let mut changes = changes.into_iter().peekable();
+        while changes.peek().is_some() {
+            let part = changes.by_ref().take(MAX_SENT_AT_ONCE).collect();
+            ids.extend(self.write_changes(review, part, now)?);
+        }
         self.expect_replaced_text(review)?;
         if !ids.is_empty() && self.state.views.lane(review, me).is_some() {
             ids.extend(self.renew_submission(review, me, now)?);

@@ -1,6 +1,11 @@
 //! Findings in words: the facilitator's where there are any, and else those of a check or of the
 //! framework.
 
+mod checks;
+pub(crate) mod fix_title;
+pub(crate) mod levels;
+pub mod source_numbers;
+
 use muster_base::{
     ids::{Name, NodeId, OptionId},
     language::COMMON_WORDS,
@@ -27,21 +32,18 @@ use muster_scoring::{
 };
 use serde::Serialize;
 
-use super::{
-    ScoredReview,
-    findings::{
-        advice_at, describe_level, level_label, level_numbers, name_level, own_anchor,
-        reached_label,
-    },
-    fix_title, method_label,
+use self::levels::{
+    ScoredReview, advice_at, describe_level, level_label, level_numbers, name_level, own_anchor,
+    reached_label,
 };
-use crate::{
-    brief::{BriefCheck, source_numbers},
-    text::{
-        day::format_near_day,
-        i18n::tr,
-        labels::{self, is_short_title, join_filled, with_full_stop},
-    },
+pub use self::{
+    checks::{BriefCheck, cited_checks, listed_checks, method_label},
+    fix_title::suggest_fix,
+};
+use crate::text::{
+    day::format_near_day,
+    i18n::tr,
+    labels::{self, is_short_title, join_filled, with_full_stop},
 };
 
 /// A finding in words. Texts are empty where there is nothing to say.
@@ -247,7 +249,7 @@ impl Wording<'_> {
             self.fix_without_advice(&title)
         } else {
             level
-                .and_then(|(question, level)| fix_title::suggest_fix(framework, question, level))
+                .and_then(|(question, level)| suggest_fix(framework, question, level))
                 .unwrap_or_else(|| fix_title::title_from(&next_step))
         };
         let accepted = finding.change.as_ref().filter(|it| it.state == FindingState::Accepted);

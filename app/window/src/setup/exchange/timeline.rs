@@ -7,11 +7,15 @@ use muster_model::{control::history_event::HistoryLine, snapshot::Workspace};
 
 use crate::widgets::{layout, list, text};
 
-/// Draws the latest `max` events, each with its day and time, and offers the others.
-pub fn ui(ui: &mut Ui, workspace: &Workspace, max: usize) {
+/// Number of events that are shown until the user asks for all.
+const MAX_SHOWN: usize = 5;
+
+/// Draws the latest events, each with its day and time, and offers the others.
+pub(super) fn ui(ui: &mut Ui, workspace: &Workspace) {
     let events: Vec<&HistoryLine> =
         workspace.events.iter().rev().filter(|it| !news::is_routine(it)).collect();
-    list::shortened(ui, tr!("shell-bell-workspace"), &events, max, |ui, event| {
+    text::heading(ui, tr!("shell-history"));
+    list::shortened(ui, tr!("shell-history"), &events, MAX_SHOWN, |ui, event| {
         layout::rule(ui);
         let time = labels::format_moment(event.at);
         let why = event.reject_reason.map(explain::describe_reject_reason);

@@ -10,7 +10,7 @@ use muster_base::ids::{NodeId, OptionId};
 use muster_model::content::action::MAX_TITLE;
 use muster_scoring::framework::{Framework, LocalizedText, Node};
 
-use super::findings::advice_at;
+use super::levels::advice_at;
 
 /// The title of each piece of advice, by question and level.
 type Titles = BTreeMap<NodeId, BTreeMap<OptionId, LocalizedText>>;
@@ -62,7 +62,7 @@ pub fn suggest_fix(framework: &Framework, question: &Node, level: &OptionId) -> 
 }
 
 /// Returns a title made from the first sentence of `text`.
-pub(super) fn title_from(text: &str) -> String {
+pub(crate) fn title_from(text: &str) -> String {
     first_sentence(text).chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect()
 }
 
