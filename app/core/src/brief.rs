@@ -112,7 +112,7 @@ pub struct Brief {
     pub calculation: Calculation,
     /// The findings and their actions.
     pub plan: Arc<PlanView>,
-    /// What follows from the ratings and the plan together.
+    /// The conclusions from the ratings and the plan together.
     pub page: BoardSummary,
 }
 

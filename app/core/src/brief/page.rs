@@ -1,4 +1,4 @@
-//! What follows from the ratings and the plan of a day together. Result, `muster result`, the board
+//! The conclusions from the ratings and the plan of a day. Result, `muster result`, the board
 //! summary, the report and the slides all begin with it.
 //!
 //! It answers five questions. Where do we stand? Is it getting better? What is open, and who fixes

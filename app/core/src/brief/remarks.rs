@@ -35,7 +35,7 @@ pub enum Topic {
     NotReached,
     /// The same, unless a fix or a check has outdated it.
     HeldBack,
-    /// How far the plan goes towards the next tier.
+    /// The share of the steps to the next tier that the plan covers.
     Outlook,
     /// Missing answers could take back the rise of the tier.
     RiseInDoubt,
@@ -47,7 +47,7 @@ pub enum Topic {
     Forgotten,
     /// The number of people who answered, if some didn't.
     Silence,
-    /// Who answered and when, how much is rated, and what was checked.
+    /// The numbers of people, ratings and checks, and the month of the answers.
     Extent,
     /// The number of the lead's judgements, and the dimensions whose scores rest on them.
     Judgements,
