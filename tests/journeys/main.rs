@@ -35,6 +35,7 @@ mod three_cities;
 mod three_months_later;
 mod ticks;
 mod user;
+mod words_in_view;
 mod wrong_person;
 
 use user::{User, assert_no_warnings};

@@ -200,18 +200,25 @@ impl User {
                 if !shows_text(&self.window, "Scroll to read") {
                     return;
                 }
-                self.window.event(Event::PointerMoved(egui::pos2(500.0, 300.0)));
-                self.window.event(Event::MouseWheel {
-                    unit: egui::MouseWheelUnit::Point,
-                    delta: egui::vec2(0.0, step),
-                    phase: egui::TouchPhase::Move,
-                    source: egui::MouseWheelSource::Wheel,
-                    modifiers: Modifiers::NONE,
-                });
+                self.turn_wheel(step);
                 self.window.run_steps(2);
             }
         }
         panic!("a reply stays unread: {}", self.read());
+    }
+
+    /// Turns the wheel over the page. A negative number of `points` goes down.
+    pub(super) fn turn_wheel(&mut self, points: f32) {
+        self.window.input_mut().events.extend([
+            Event::PointerMoved(egui::pos2(500.0, 300.0)),
+            Event::MouseWheel {
+                unit: egui::MouseWheelUnit::Point,
+                delta: egui::vec2(0.0, points),
+                phase: egui::TouchPhase::Move,
+                source: egui::MouseWheelSource::Wheel,
+                modifiers: Modifiers::NONE,
+            },
+        ]);
     }
 
     /// Follows the blue button to the choice of owners, skips that, and signs.

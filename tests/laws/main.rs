@@ -21,7 +21,7 @@
 //!     thing beside it.
 //!
 //! Law 14, that no answer is recorded unless its person gave or confirmed it, is in
-//! `acceptance/intake/confirmed_answers.rs`.
+//! `acceptance/intake/confirmed_answers.rs` and `journeys/words_in_view.rs`.
 //!
 //! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws
 //! compare the outputs with that ledger. Of the product they trust only the scoring, which

@@ -60,7 +60,14 @@ pub(crate) fn proposals_are_the_failures_and_the_worst_gaps(today: &Ledger, rate
                 && it.state != FindingState::Fixed
                 && (is_joined || !weak.has_failed_check())
         };
-        assert!(!was_turned_down && !today.listed().iter().any(covers_it), "law 10: {proposal:?}");
+        let mut related = today.listed();
+        related.retain(|_, it| it.questions.contains(question));
+        assert!(
+            !was_turned_down && !related.iter().any(covers_it),
+            "law 10: {id} among {related:?}, after {:?}, with {:?}",
+            today.closings.get(question),
+            today.latest_checks.get(question)
+        );
         if today.findings.contains_key(id) {
             continue;
         }

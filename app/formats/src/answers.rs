@@ -260,6 +260,11 @@ impl TableFile {
         comments.map(|it| (it.cell_name(), it.text.as_str()))
     }
 
+    /// Returns the struck-out text of a tab, which isn't read, by its line.
+    pub fn struck_out(&self, tab: usize) -> impl Iterator<Item = (&u32, &String)> {
+        self.sheets.get(tab).into_iter().flat_map(|it| &it.struck_out)
+    }
+
     fn rows(&self, tab: usize) -> &[TableRow] {
         self.sheets.get(tab).map_or(&[], |it| &it.rows)
     }

@@ -8,6 +8,8 @@ pub(crate) mod level_heading;
 pub(crate) mod vocabulary;
 pub(crate) mod workbook;
 
+use std::collections::BTreeMap;
+
 use rust_xlsxwriter::row_col_to_cell;
 
 use self::delimited::LineCounter;
@@ -41,8 +43,9 @@ pub(super) struct SourceTable {
     pub(super) notes: Vec<String>,
     /// Cells with an error or an uncomputed formula.
     pub(super) faulty: Vec<FaultyCell>,
-
     pub(super) comments: Vec<CellComment>,
+    /// The text of the struck-out cells, by line. It is withdrawn, so `rows` lack it.
+    pub(super) struck_out: BTreeMap<u32, String>,
 }
 
 /// A comment on a cell of a workbook.

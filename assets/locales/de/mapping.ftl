@@ -29,6 +29,7 @@ mapping-no-headings = Keine
 mapping-scale = Skala
 mapping-unused-tabs = Nicht verwendete Tabellenblätter: { $tabs }
 mapping-comment = Der Kommentar zu { $cell } wird nicht importiert: „{ $text }“
+mapping-struck-out = Durchgestrichener Text in Zeile { $row } wird nicht importiert: „{ $text }“
 mapping-rows = { $n ->
     [one] 1 Zeile
    *[other] { $n } Zeilen

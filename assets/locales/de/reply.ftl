@@ -21,6 +21,7 @@ reply-unread-column = Spalte nicht gelesen: { $name }
 reply-unread-sheet = Blatt nicht gelesen: { $name }
 reply-unread-row = Nicht gelesen: { $problem }
 reply-unread-hidden = Nicht gelesen, weil E-Mail-Programme es nicht anzeigen: „{ $text }“
+reply-unread-struck-out = Durchgestrichen und nicht gelesen: „{ $text }“
 reply-title = { $n ->
     [one] 1 Rückmeldung
    *[other] { $n } Rückmeldungen
@@ -70,6 +71,7 @@ reply-rest = { $n ->
    *[other] Zu { $n } unbeantworteten Fragen gibt es eine Antwort vom letzten Mal.
 }
 reply-n-before-review = { $n } älter als dieser Durchgang
+reply-n-withdrawn = { $n } früher zurückgenommen
 reply-take-older = Diese Antworten übernehmen
 reply-unasked = Ausgelassen, weil diese Frage nicht gestellt wurde
 reply-n-unasked = { $n } nicht erfragt

@@ -29,6 +29,7 @@ mapping-no-headings = None
 mapping-scale = Scale
 mapping-unused-tabs = Tabs that aren’t used: { $tabs }
 mapping-comment = The comment on { $cell } isn’t imported: “{ $text }”
+mapping-struck-out = Struck-out text in row { $row } isn’t imported: “{ $text }”
 mapping-rows = { $n ->
     [one] 1 row
    *[other] { $n } rows

@@ -21,6 +21,7 @@ reply-unread-column = Column not read: { $name }
 reply-unread-sheet = Sheet not read: { $name }
 reply-unread-row = Not read: { $problem }
 reply-unread-hidden = Not read, because email apps don’t show it: “{ $text }”
+reply-unread-struck-out = Struck out, and not read: “{ $text }”
 reply-title = { $n ->
     [one] 1 reply
    *[other] { $n } replies
@@ -70,6 +71,7 @@ reply-rest = { $n ->
    *[other] { $n } unanswered questions have an answer from last time.
 }
 reply-n-before-review = { $n } from before this review
+reply-n-withdrawn = { $n } withdrawn earlier
 reply-take-older = Use this reply’s answers
 reply-unasked = Left out, because this question wasn’t asked
 reply-n-unasked = { $n } not asked for

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::devices::{FRAMEWORK, Team, start_review};
+use crate::support::devices::{Device, FRAMEWORK, Team, start_review};
 
 /// Question S2.
 const QUESTION: &str = "staffing.capacity";
@@ -202,4 +202,19 @@ fn different_answers_recorded_for_one_guest_are_a_conflict_that_a_facilitator_re
         ana.json(&["answer", QUESTION, "--for", "Jana"])["values"][0]["answer"],
         json!(null)
     );
+}
+
+#[test]
+fn a_lead_who_only_interviews_keeps_no_questions() {
+    let folder = tempfile::tempdir().unwrap();
+    let own_questions = |name: &str, options: &[&str]| {
+        let ana = Device::new(folder.path().join(name));
+        ana.ok(&["init", "Harbour", "--me", "Ana"]);
+        ana.ok(&[&["member", "add", "Jana Novak, CFO"], options].concat());
+        let workspace = &ana.snapshot().workspace;
+        let review = workspace.current_review().unwrap();
+        review.questions_of(workspace.framework_of(review).unwrap(), workspace.me.unwrap()).len()
+    };
+    assert!(own_questions("usual", &[]) > 0);
+    assert_eq!(own_questions("interviews", &["--only-interview"]), 0);
 }

@@ -10,7 +10,7 @@ mod ods;
 pub(crate) mod saved;
 mod xls;
 
-use std::io::Cursor;
+use std::{collections::BTreeMap, io::Cursor};
 
 use calamine::{
     DataRef, Dimensions, ExcelDateTime as Moment, Reader as _, SheetVisible, Xlsx,
@@ -170,6 +170,7 @@ struct SheetCells {
     faulty: Vec<FaultyCell>,
     merged: Vec<Dimensions>,
     comments: Vec<CellComment>,
+    struck_out: BTreeMap<u32, String>,
 }
 
 /// Reads the cells of a sheet; `None` for a chart.
@@ -194,6 +195,9 @@ fn read_sheet(
         })
         .map(Option::unwrap_or_default)
         .collect();
+    // The library has the font of a whole cell, but not those of its parts.
+    let fonts = cells.styles().iter().map(|it| it.font.as_ref());
+    let struck: Vec<bool> = fonts.map(|font| font.is_some_and(|it| it.strikethrough)).collect();
     while let Some((cell, style)) = cells.next_cell_with_style_id()? {
         let (row, column) = cell.get_position();
         let format = formats.get(style).copied().unwrap_or_default();
@@ -205,7 +209,11 @@ fn read_sheet(
         if let DataRef::Error(error) = cell.get_value() {
             sheet.add_fault(row, column, error.to_string());
         }
-        sheet.add_cell(name, cell.get_position(), text, budget)?;
+        if struck.get(style) == Some(&true) {
+            sheet.add_struck_out(row, &text);
+        } else {
+            sheet.add_cell(name, cell.get_position(), text, budget)?;
+        }
     }
     drop(cells);
     if contents.has_formulas {
@@ -234,7 +242,18 @@ impl SheetCells {
             self.fill_merged(name, region, budget)?;
         }
         let table = SourceTable::new(budget.path, name, self.rows).map_err(ReadStop::TooLarge)?;
-        Ok(SourceTable { faulty: self.faulty, comments: self.comments, ..table })
+        let Self { faulty, comments, struck_out, .. } = self;
+        Ok(SourceTable { faulty, comments, struck_out, ..table })
+    }
+
+    fn add_struck_out(&mut self, row: u32, text: &str) {
+        for word in text.split_whitespace() {
+            let line = self.struck_out.entry(row.saturating_add(1)).or_default();
+            if !line.is_empty() {
+                line.push(' ');
+            }
+            line.push_str(word);
+        }
     }
 
     fn add_comment(&mut self, row: u32, column: u32, text: &str) {

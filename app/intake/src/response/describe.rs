@@ -47,10 +47,12 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
 /// Counts the answers that are listed instead of taken, with the reason; `None` if there are none.
 pub fn outdated(preview: &PreviewedResponse) -> Option<String> {
     let unasked = preview.rows.iter().filter(|it| it.state == RowState::Unasked).count();
+    let is_recorded = |it: &PreviewRow| it.state == RowState::Outdated && it.before.is_some();
     let older = match preview.outdated.len() - unasked {
         0 => None,
         n if preview.response.context.predates_review => Some(tr!("reply-n-before-review", n = n)),
-        n => Some(tr!("ask-outdated", n = n)),
+        n if preview.rows.iter().any(is_recorded) => Some(tr!("ask-outdated", n = n)),
+        n => Some(tr!("reply-n-withdrawn", n = n)),
     };
     let unasked = (unasked > 0).then(|| tr!("reply-n-unasked", n = unasked));
     Some(older.into_iter().chain(unasked).join(", ")).filter(|it| !it.is_empty())
@@ -222,6 +224,7 @@ pub fn unread(line: &UnreadLine) -> String {
         UnreadReason::OtherSheet => tr!("reply-unread-sheet", name = text),
         UnreadReason::SheetRow => tr!("reply-unread-row", problem = text),
         UnreadReason::ChangedQuestion => tr!("reply-unread-changed", question = text),
+        UnreadReason::StruckOut => tr!("reply-unread-struck-out", text = text),
         UnreadReason::Hidden => tr!("reply-unread-hidden", text = text),
     }
 }

@@ -87,6 +87,8 @@ pub enum UnreadReason {
     SheetRow,
     /// The line is in the mail, but mail programs don't show it.
     Hidden,
+    /// The text of the struck-out cells in a row of a sheet.
+    StruckOut,
     /// The text names a question of an earlier request that the review no longer asks in this form.
     ChangedQuestion,
 }

@@ -137,29 +137,30 @@ impl Intent for DeleteFinding {
         let list = workspace.findings(workspace.review(self.review)?);
         let finding = list.get(&self.id).ok_or(PlanError::NoFinding)?;
         let occasion = finding.occasion(&list.occasion(workspace.me, context.today));
-        let entry = match list.without_proposal(finding).change {
+        // It keeps its checks, so that they lead to no further proposal.
+        let mut record =
+            FindingRecord { claimed_checks: Some(finding.claims()), ..finding.stored.clone() };
+        let mut entries = Vec::new();
+        match list.without_proposal(finding).change {
             Some(fix) if finding.is_proposed => {
-                FindingEntry::State(Box::new(StateChange { upheld: Some(occasion), ..fix }))
+                let upheld = StateChange { upheld: Some(occasion), ..fix };
+                entries.push(FindingEntry::State(Box::new(upheld)));
             }
             Some(_) | None => {
-                let deletion_reason = one_line(&self.reason)?;
-                if deletion_reason.is_empty()
+                record.deletion_reason = one_line(&self.reason)?;
+                if record.deletion_reason.is_empty()
                     && workspace.signed_findings(list.newest).contains_key(&self.id)
                 {
                     return Err(Refusal::WithdrawnWithoutReason);
                 }
-                FindingEntry::Record(Box::new(FindingRecord {
-                    deleted: Some(occasion),
-                    deletion_reason,
-                    // It isn't proposed again until it falls below this level.
-                    level: finding.shortfall.clone().or_else(|| finding.level.clone()),
-                    claimed_checks: Some(finding.claims()),
-                    ..finding.stored.clone()
-                }))
+                record.deleted = Some(occasion);
+                // It isn't proposed again until it falls below this level.
+                record.level = finding.shortfall.clone().or_else(|| finding.level.clone());
             }
-        };
-        let (key, value) = entry.into_follow_up(&self.id);
-        Ok(prepare_follow_up(context, list.assessment, key, value))
+        }
+        entries.push(FindingEntry::Record(Box::new(record)));
+        let entries = entries.into_iter().map(|it| it.into_follow_up(&self.id)).collect();
+        Ok(Changeset::new(context, vec![Edit::FollowUp { assessment: list.assessment, entries }]))
     }
 }
 

@@ -195,6 +195,11 @@ impl TableImport {
                 };
                 lines.push(tr!("mapping-comment", cell = cell, text = one_line(text, 400)));
             }
+            for (line, text) in self.file.struck_out(range.tab) {
+                let tab = if read.len() > 1 { self.file.tab_name(range.tab) } else { "" };
+                let row = format!("{tab} {line}");
+                lines.push(tr!("mapping-struck-out", row = row.trim(), text = one_line(text, 400)));
+            }
         }
         lines.extend(self.reading.is_export.then(|| tr!("tables-only-answers").to_owned()));
         lines

@@ -123,6 +123,8 @@ pub struct AnswerSheet {
     /// Comments on cells: the name of the cell, the text, and the question of its row. They aren't
     /// in the answers.
     pub comments: Vec<(String, String, Option<NodeId>)>,
+    /// The struck-out text of each row that has some. It isn't in the answers.
+    pub struck_out: Vec<String>,
     /// Questions that have different rows, with the answer in each. Each also has a problem.
     pub differing: BTreeMap<NodeId, Vec<String>>,
     /// Rows whose level isn't one of the question: the question, the text of the cell, and the row

@@ -122,6 +122,10 @@ impl<'a> AnswerSheetReader<'a> {
         for row in &table.rows {
             self.read_row(row);
         }
+        for (line, text) in &table.struck_out {
+            self.sheet.notes.push(format!("struck-out text in line {line} was not read: “{text}”"));
+            self.sheet.struck_out.push(text.clone());
+        }
         for comment in &table.comments {
             let index = table.rows.binary_search_by_key(&comment.line, |it| it.line);
             let row = index.ok().and_then(|it| table.rows.get(it));

@@ -565,6 +565,21 @@ proptest! {
 }
 
 #[test]
+fn a_struck_out_level_is_left_open_in_every_kind_of_workbook() {
+    // LibreOffice wrote these files. The second level is struck out.
+    let files: [&[u8]; 3] = [
+        include_bytes!("tests/struck-out.xlsx"),
+        include_bytes!("tests/struck-out.ods"),
+        include_bytes!("tests/struck-out.xls"),
+    ];
+    for file in files {
+        let read = read_answers(file, framework()).unwrap();
+        let answered = read.entries.iter().filter(|(_, entry)| entry.value.is_some());
+        assert_eq!((answered.count(), &read.struck_out[..]), (1, &["4".to_owned()][..]));
+    }
+}
+
+#[test]
 fn comments_are_read_from_every_kind_of_workbook() {
     // LibreOffice wrote these files.
     let files: [&[u8]; 3] = [

@@ -63,6 +63,7 @@ fn read_tables(xml: &str, budget: &mut WorkbookBudget<'_>) -> Result<Vec<SourceT
     let mut tables = Vec::new();
     let mut style = String::new();
     let mut hidden_styles = BTreeSet::new();
+    let mut struck_styles = BTreeSet::new();
     loop {
         let event = reader.read_event()?;
         if event == Event::Eof {
@@ -77,10 +78,16 @@ fn read_tables(xml: &str, budget: &mut WorkbookBudget<'_>) -> Result<Vec<SourceT
             "style:table-properties" if attribute(&element, "table:display") == "false" => {
                 hidden_styles.insert(std::mem::take(&mut style));
             }
+            "style:text-properties" => {
+                let line = attribute(&element, "style:text-line-through-style");
+                if !["", "none"].contains(&line.as_str()) && !style.is_empty() {
+                    struck_styles.insert(std::mem::take(&mut style));
+                }
+            }
             "table:table" => {
                 let name = attribute(&element, "table:name");
                 let hidden = hidden_styles.contains(&attribute(&element, "table:style-name"));
-                let cells = read_sheet(&mut reader, &name, budget)?;
+                let cells = read_sheet(&mut reader, &name, &struck_styles, budget)?;
                 tables.push(SourceTable { hidden, ..cells.into_table(&name, budget)? });
             }
             _ => {}
@@ -92,6 +99,7 @@ fn read_tables(xml: &str, budget: &mut WorkbookBudget<'_>) -> Result<Vec<SourceT
 fn read_sheet(
     reader: &mut Reader<&[u8]>,
     name: &str,
+    struck_styles: &BTreeSet<String>,
     budget: &mut WorkbookBudget<'_>,
 ) -> Result<SheetCells, ReadStop> {
     let mut sheet = SheetCells::default();
@@ -99,8 +107,15 @@ fn read_sheet(
     let mut rows = 0..0_u32;
     let mut filled = Vec::<(u32, String)>::new();
     let mut column = 0_u32;
+    // The end of each run of columns, and the style of its cells that name none.
+    let mut column_styles = Vec::<(u32, String)>::new();
     loop {
         match reader.read_event()? {
+            Event::Start(it) if it.name().as_ref() == "table:table-column" => {
+                let start = column_styles.last().map_or(0, |(end, _)| *end);
+                let end = start.saturating_add(count(&it, "table:number-columns-repeated"));
+                column_styles.push((end, attribute(&it, "table:default-cell-style-name")));
+            }
             Event::Start(it) if it.name().as_ref() == "table:table-row" => {
                 rows = rows.end..rows.end.saturating_add(count(&it, "table:number-rows-repeated"));
                 column = 0;
@@ -115,8 +130,13 @@ fn read_sheet(
                     let end = (rows.start.saturating_add(below), column);
                     sheet.merged.push(Dimensions { start: (rows.start, column), end });
                 }
+                let style = attribute(&it, "table:style-name");
+                let run = column_styles.partition_point(|(end, _)| *end <= column);
+                let inherited = column_styles.get(run).filter(|_| style.is_empty());
                 if attribute(&it, "calcext:value-type") == "error" {
                     sheet.add_fault(rows.start, column, shown);
+                } else if struck_styles.contains(inherited.map_or(&style, |(_, name)| name)) {
+                    sheet.add_struck_out(rows.start, &shown);
                 } else if !shown.is_empty() || !attribute(&it, "office:value-type").is_empty() {
                     let text = cell_text(&it, shown);
                     for at in column..end.min(MAX_COLUMN) {

@@ -33,6 +33,7 @@ const END: u16 = 0x0A;
 const COMMENT: u16 = 0x1C;
 const DATE_MODE: u16 = 0x22;
 const PASSWORD: u16 = 0x2F;
+const FONT: u16 = 0x31;
 const CONTINUE: u16 = 0x3C;
 const OBJECT: u16 = 0x5D;
 const SHEET: u16 = 0x85;
@@ -151,8 +152,10 @@ struct SharedData {
     strings: Vec<String>,
     /// Number formats by id; `None` for dates.
     formats: BTreeMap<u16, Option<NumberFormat>>,
-    /// Id of the number format of each style.
-    styles: Vec<u16>,
+    /// Whether each font is struck out.
+    fonts: Vec<bool>,
+    /// Number of the font and id of the number format of each style.
+    styles: Vec<(u16, u16)>,
     is_1904: bool,
 }
 
@@ -161,7 +164,8 @@ impl SharedData {
     fn take(&mut self, record: &mut Record<'_>) -> Option<()> {
         match record.kind {
             DATE_MODE => self.is_1904 = record.short()? == 1,
-            STYLE => self.styles.push(record.short().and_then(|_font| record.short())?),
+            FONT => self.fonts.push(record.short().and_then(|_height| record.short())? & 8 != 0),
+            STYLE => self.styles.push((record.short()?, record.short()?)),
             FORMAT => {
                 let id = record.short()?;
                 let code = record.text()?;
@@ -189,8 +193,14 @@ impl SharedData {
         Some(())
     }
 
+    fn is_struck_out(&self, style: u16) -> bool {
+        let (font, _) = self.styles.get(usize::from(style)).copied().unwrap_or_default();
+        // No font has the number 4 (MS-XLS 2.5.129).
+        self.fonts.get(usize::from(font) - usize::from(font > 4)) == Some(&true)
+    }
+
     fn number_text(&self, style: u16, number: f64) -> String {
-        let id = self.styles.get(usize::from(style)).copied().unwrap_or_default();
+        let (_, id) = self.styles.get(usize::from(style)).copied().unwrap_or_default();
         let format = self.formats.get(&id).copied().unwrap_or_else(|| match id {
             2 | 4 => Some(NumberFormat::parse_code("0.00")),
             9 | 10 => Some(NumberFormat::parse_code("0%")),
@@ -207,18 +217,20 @@ impl SharedData {
         format.unwrap_or_default().format_number(number)
     }
 
-    /// Returns the values of a record of cells, from left to right; `None` if it is damaged.
-    fn values(&self, record: &mut Record<'_>) -> Option<Vec<CellValue>> {
+    /// Returns the styles and values of a record of cells, from left to right; `None` if it is
+    /// damaged.
+    fn values(&self, record: &mut Record<'_>) -> Option<Vec<(u16, CellValue)>> {
         let number = |style, number| Ok(self.number_text(style, number));
         let mut values = Vec::new();
         while matches!(record.kind, SHORT_NUMBER | SHORT_NUMBERS) && record.data.len() >= 6 {
-            values.push(number(record.short()?, short_number(record.bytes()?)));
+            let style = record.short()?;
+            values.push((style, number(style, short_number(record.bytes()?))));
         }
         if !values.is_empty() {
             return Some(values);
         }
         let style = record.short()?;
-        Some(vec![match record.kind {
+        let value = match record.kind {
             SHARED_STRING => Ok(self.strings.get(record.long()?)?.clone()),
             LABEL => Ok(record.text()?),
             BOOL_OR_ERROR => record.bytes().map(|[value, kind]| flag_value(value, kind))?,
@@ -230,7 +242,8 @@ impl SharedData {
                 (FORMULA, [.., 0xff, 0xff]) => Ok(String::new()),
                 (_, bytes) => number(style, f64::from_le_bytes(bytes)),
             },
-        }])
+        };
+        Some(vec![(style, value)])
     }
 }
 
@@ -331,6 +344,7 @@ fn read_sheet(
     let mut depth = 0_usize;
     let mut row = 0;
     let mut column = 0;
+    let mut style = 0;
     loop {
         let mut record = Record::first(stream).ok_or(ReadStop::DAMAGED)?;
         let mut values = Some(Vec::new());
@@ -338,7 +352,7 @@ fn read_sheet(
             BEGIN => depth += 1,
             END => depth = depth.saturating_sub(1),
             _ if depth > 1 => {}
-            FORMULA_TEXT => values = record.text().map(|it| vec![Ok(it)]),
+            FORMULA_TEXT => values = record.text().map(|it| vec![(style, Ok(it))]),
             OBJECT | OBJECT_TEXT | COMMENT => {
                 if let Some((row, column, text)) = objects.take(&mut record) {
                     sheet.add_comment(row.into(), column.into(), &text);
@@ -359,10 +373,13 @@ fn read_sheet(
             }
             _ => {}
         }
-        for (column, value) in (u32::from(column)..MAX_COLUMN).zip(values.ok_or(ReadStop::DAMAGED)?)
+        for (column, cell) in (u32::from(column)..MAX_COLUMN).zip(values.ok_or(ReadStop::DAMAGED)?)
         {
+            let value;
+            (style, value) = cell;
             budget.count_cell(name, row.into(), value.as_ref().map_or(0, String::len))?;
             match value {
+                Ok(text) if shared.is_struck_out(style) => sheet.add_struck_out(row.into(), &text),
                 Ok(text) => sheet.add_cell(name, (row.into(), column), text, budget)?,
                 Err(error) => sheet.add_fault(row.into(), column, error.to_owned()),
             }

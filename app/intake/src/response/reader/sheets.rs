@@ -53,7 +53,9 @@ impl ResponseReader<'_> {
                 let rows = problems.iter().map(|it| line(row_problem(it), UnreadReason::SheetRow));
                 let sheets =
                     read.unread_sheets.into_iter().map(|it| line(it, UnreadReason::OtherSheet));
-                response.context.unread = sheets.chain(columns).chain(rows).collect();
+                let struck =
+                    read.struck_out.into_iter().map(|it| line(it, UnreadReason::StruckOut));
+                response.context.unread = sheets.chain(columns).chain(rows).chain(struck).collect();
                 for (question, rows) in read.differing {
                     let words = rows.join(" … ");
                     let doubt = Some(AnswerDoubt::Twice);

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// Width that the name and the job title need at least.
-const PERSON_WIDTH: f32 = 300.0;
+const PERSON_WIDTH: f32 = 280.0;
 /// Width of the menu that follows the areas.
 const MORE_WIDTH: f32 = 76.0;
 /// Width of the menu that replaces them.
