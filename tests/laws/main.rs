@@ -106,13 +106,21 @@ fn play_all(play: fn(usize, Arc<Framework>) -> BTreeSet<String>) -> Option<BTree
             let outcomes = seeds.map(|seed| {
                 let pack = &packs[seed % packs.len()];
                 catch_unwind(AssertUnwindSafe(|| play(seed, Arc::clone(pack))))
-                    .unwrap_or_else(|_| panic!("MUSTER_SEED={seed}, with {}", pack.pack().id))
+                    .map_err(|_panic| format!("MUSTER_SEED={seed}, with {}", pack.pack().id))
             });
             outcomes.collect::<Vec<_>>()
         }
     };
     let outcomes = run_in_parallel((0..threads).map(play_share)).into_iter().flatten();
-    let kinds: BTreeSet<String> = outcomes.flatten().collect();
+    let mut kinds = BTreeSet::new();
+    let mut failed = Vec::new();
+    for outcome in outcomes {
+        match outcome {
+            Ok(occurred) => kinds.extend(occurred),
+            Err(series) => failed.push(series),
+        }
+    }
+    assert!(failed.is_empty(), "{failed:#?}");
     (count >= FULL_RUN).then_some(kinds)
 }
 
