@@ -195,8 +195,15 @@ impl ReceivedAnswer {
     }
 
     /// Takes `value` as the answer. Without a reason, “not applicable” gets the note or the
-    /// person's words.
+    /// person's words. The words of an unclear line are kept whole as its note.
     pub fn choose(&mut self, mut value: AnswerValue) {
+        if self.choice.is_none()
+            && matches!(self.doubt, Some(AnswerDoubt::Unclear | AnswerDoubt::Twice))
+            && matches!(value, AnswerValue::Option(_) | AnswerValue::DontKnow)
+            && self.words.contains(char::is_alphabetic)
+        {
+            self.entry.note = Some(self.words_with_note());
+        }
         self.decide(AnswerChoice::Take);
         if let AnswerValue::NotApplicable { reason } = &mut value
             && reason.is_empty()

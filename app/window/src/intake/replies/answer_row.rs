@@ -147,11 +147,16 @@ impl AnswerRow<'_> {
         });
     }
 
-    /// Draws a button for each value that the words may mean.
+    /// Draws a button for each value that the words may mean. Only the user can tell that of an open
+    /// line: “I was going to say 3” doesn't mean 3.
     fn draw_candidates(self, ui: &mut Ui, answer: &mut ReceivedAnswer) {
-        let mut values = answer.candidates(self.framework.scale_of(self.question));
-        if values.is_empty() {
-            values = self.levels();
+        let offered = answer.candidates(self.framework.scale_of(self.question));
+        let mut values = self.levels();
+        if matches!(self.row.state, RowState::Outdated | RowState::Unasked) || values.is_empty() {
+            values = offered;
+        } else {
+            let other = offered.into_iter().find(|it| it.option().is_none());
+            values.push(other.unwrap_or(AnswerValue::DontKnow));
         }
         let has_room =
             values.iter().map(|it| self.label(it).len()).sum::<usize>() <= MAX_BUTTON_TEXT;

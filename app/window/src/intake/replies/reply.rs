@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use egui::{CornerRadius, Rect, RichText, Shape, Stroke, Ui};
 use muster_core::{
+    collect::contact::ContactState,
     import::merge::OlderValues,
     text::{
         i18n::{self, tr},
@@ -260,7 +261,14 @@ impl<'a> ShownReply<'a> {
         edited: &mut ReceivedResponse,
     ) {
         let context = &self.response().context;
-        let count = if context.remarks_above > MAX_LINES_ABOVE { 0 } else { context.remarks_above };
+        let count = if self.response().answers.iter().all(|it| it.words.is_empty()) && context.keeps_rest {
+            // Last time's answers must not push the only words out of sight.
+            context.remarks.len()
+        } else if context.remarks_above > MAX_LINES_ABOVE {
+            0
+        } else {
+            context.remarks_above
+        };
         let (above, below) = context.remarks.split_at(count.min(context.remarks.len()));
         let [above, below] = [above, below].map(|it| self.lines_without_row(it));
         if !above.is_empty() {
@@ -282,7 +290,10 @@ impl<'a> ShownReply<'a> {
                 ui.spacing_mut().item_spacing.y = theme::XS;
                 ui.add_space(split_row::TEXT_OFFSET);
                 self.draw_unread(ui, state);
-                for notice in &mut edited.context.notices {
+                // A reply without answers is usual if nothing has changed.
+                let is_usual = self.previewed.rest > 0 || context.keeps_rest;
+                let notices = edited.context.notices.iter_mut();
+                for notice in notices.filter(|it| !is_usual || it.state != ContactState::Declined) {
                     let label = notice.describe(workspace);
                     field::bare_tick(ui, &mut notice.is_ticked, &label);
                 }
