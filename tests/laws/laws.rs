@@ -236,7 +236,11 @@ fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
                 Cause::Recheck => {
                     checks.0.zip(checks.1).is_some_and(|(new, old)| new.cmp(&old) == way)
                 }
-                Cause::Judgement => is_decided_again || checks.0.is_some() != checks.1.is_some(),
+                Cause::Judgement => {
+                    is_decided_again
+                        || checks.0.is_some() != checks.1.is_some()
+                        || (way.is_gt() && new.is_left_to_the_lead(id))
+                }
                 Cause::Evidence
                 | Cause::Questions
                 | Cause::Source
@@ -253,8 +257,13 @@ fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
             "law 2: the parts don't add up"
         );
     }
+    a_change_of_tier_comes_first(now, before);
+}
+
+fn a_change_of_tier_comes_first(now: &Round, before: &Round) {
     let has_result = |it: &Round| it.brief.has_result();
-    let is_comparable = has_result(now) && has_result(before) && new.framework.has_tier_headline();
+    let is_comparable =
+        has_result(now) && has_result(before) && now.ledger.framework.has_tier_headline();
     let is_told = matches!(now.brief.on(Topic::Change).next(), Some(Statement::TierChange { .. }));
     assert_eq!(
         is_told,
@@ -415,8 +424,10 @@ fn no_one_is_told_what_no_one_said(now: &Round) {
             );
             continue;
         }
-        // By law 16, a fault that a person has named doesn't take the words of another's check.
-        let is_about_check = finding.check.is_some() || !finding.id.as_str().starts_with("own");
+        // By law 16, a finding doesn't take the words of another's check.
+        let is_anothers =
+            now.brief.findings().any(|it| it.check.is_some() && it.questions.first() == Some(id));
+        let is_about_check = finding.check.is_some() || !is_anothers;
         assert!(
             !(ledger.is_imported || is_about_check && ledger.has_failed_check(id)),
             "law 5: {finding:?}"

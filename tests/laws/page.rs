@@ -106,6 +106,7 @@ fn essentials_are_ticked_as_rated(brief: &Brief, now: &Round, covered: &Covered<
         let texts = [
             "",
             ": not rated",
+            ": not applicable (the lead's judgement)",
             ": since fixed",
             ": failed a later check",
             " (the lead's judgement)",

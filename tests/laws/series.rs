@@ -550,13 +550,19 @@ impl Series {
                 .answers_of(guest)
                 .into_iter()
                 .chain(open.clone().map(|it| (it.clone(), words.clone())));
-            let answers: Vec<_> = answers.map(|(id, it)| (id, Some(it))).collect();
+            let mut answers: Vec<_> = answers.map(|(id, it)| (id, Some(it))).collect();
             if answers.is_empty() {
                 continue;
             }
             let route = AnswerRoute::Interview;
             let date = self.ledger.day;
             self.write([if self.ledger.lead == Some(guest) {
+                // A lead who assesses alone gives her reasons for the Statement of Applicability.
+                for answer in answers.iter_mut().flat_map(|(_, it)| it) {
+                    if let AnswerValue::NotApplicable { reason } = &mut answer.value {
+                        "It is outsourced".clone_into(reason);
+                    }
+                }
                 Edit::Answer { review, answers }
             } else {
                 Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date })

@@ -20,6 +20,7 @@ board-essentials = Kernthemen
 board-essentials-met = Kernthemen: { $n } von { $of } erfüllt
 board-unrated = { $title }: nicht bewertet
 board-judged = { $title } (Einschätzung der Leitung)
+board-judged-inapplicable = { $title }: nicht zutreffend (Einschätzung der Leitung)
 board-open = Offen
 board-total = Gesamt
 board-was = zuvor { $value }

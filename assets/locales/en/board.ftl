@@ -20,6 +20,7 @@ board-essentials = Essentials
 board-essentials-met = Essentials: { $n } of { $of } met
 board-unrated = { $title }: not rated
 board-judged = { $title } (the lead's judgement)
+board-judged-inapplicable = { $title }: not applicable (the lead's judgement)
 board-open = Open
 board-total = Total
 board-was = was { $value }

@@ -382,3 +382,25 @@ fn a_relapse_is_not_described_by_the_checks_before_it() {
     ana.ok(&["finding", "edit", "1", "--state", "fixed"]);
     assert!(!ana.page().contains("took a day"));
 }
+
+#[test]
+fn a_finding_that_is_kept_as_fixed_is_not_proposed_again_for_the_same_check() {
+    let (_folder, ana) = review_answered(&[]);
+    ana.ok(&["answer", "T5", "1"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["finding", "edit", "T5", "--state", "fixed"]);
+    ana.ok(&["check", "T5", "1", "--tested", "The tapes were blank."]);
+    assert_eq!(ana.finding_states(), "1 proposed");
+    ana.ok(&["finding", "delete", "1"]);
+    assert_eq!(ana.finding_states(), "1 fixed");
+}
+
+#[test]
+fn a_reason_for_an_exclusion_does_not_justify_a_control_that_a_check_shows_to_apply() {
+    let (_folder, ana) = crate::support::devices::start_review("iso-27001-2022");
+    ana.ok(&["answer", "A.8.10", "--na", "We keep no data"]);
+    ana.ok(&["answer", "A.8.13", "implemented"]);
+    assert!(ana.ok(&["report", "-", "--full"]).contains("| No | We keep no data |"));
+    ana.ok(&["check", "A.8.10", "implemented", "--document", "Read the schedule"]);
+    assert!(!ana.ok(&["report", "-", "--full"]).contains("We keep no data"));
+}

@@ -219,6 +219,17 @@ fn a_fix_that_rose_by_one_level_stays_fixed_and_one_that_did_not_is_reopened() {
         ["T5 high open", "T7 high open", "T8 critical fixed", "T5 critical fixed"]
     );
     assert_says(&page(&ana), &[", 2 of 3:"]);
+
+    let is_fixed_backup = |it: &serde_json::Value| {
+        it["state"] == "fixed" && it["questions"][0] == "technology.backup"
+    };
+    let fixed = ana.findings().into_iter().find(is_fixed_backup).unwrap();
+    ana.ok(&["finding", "delete", &fixed["number"].to_string(), "--reason", "It was a trial"]);
+    assert_eq!(
+        findings(&ana)[0],
+        "T5 high open",
+        "deleting a fixed finding turns no proposal down"
+    );
 }
 
 #[test]

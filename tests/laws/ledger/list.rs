@@ -87,7 +87,9 @@ impl Ledger {
 
     /// Deletes a finding, or only the proposal to open or reopen it.
     pub(crate) fn delete_finding(&mut self, id: &Name) {
-        self.note_closing(id, self.round);
+        if self.listed()[id].state != FindingState::Fixed {
+            self.note_closing(id, self.round);
+        }
         self.removed.extend(self.listed()[id].questions.clone());
         if self.proposals.remove(id).is_none() {
             self.findings.remove(id);

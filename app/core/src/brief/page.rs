@@ -394,6 +394,10 @@ impl PageSource<'_> {
                 severity: it.severity,
                 ..self.rated_entry(&it.question, &it.title, it.is_met)
             },
+            None if self.brief.judgements.contains(&it.question) => PageEntry {
+                is_judged: true,
+                ..PageEntry::plain(tr!("board-judged-inapplicable", title = &it.title))
+            },
             None => PageEntry::plain(tr!("board-unrated", title = &it.title)),
         };
         let essentials = self.brief.essentials.iter();

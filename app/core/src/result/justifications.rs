@@ -29,7 +29,9 @@ pub fn justification(workspace: &Workspace, review: &Review, control: &NodeId) -
         .map(str::to_owned)
         .or_else(|| agreed_reason(review, control))
         .or_else(|| imported_reason(review, control))
-        .or_else(|| workspace.own_exclusion_reason(review, control))
+        .or_else(|| {
+            workspace.own_exclusion_reason(review, control).filter(|_| is_excluded(review, control))
+        })
         .unwrap_or_default()
 }
 

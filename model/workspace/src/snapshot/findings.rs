@@ -212,6 +212,7 @@ pub struct FindingList<'a> {
 impl Workspace {
     /// Returns the findings of the series of `review`, as they are now.
     pub fn findings<'a>(&'a self, review: &'a Review) -> FindingList<'a> {
+        muster_base::work::count(|it| &it.finding_lists);
         let assessment = self.planned_in(review);
         let newest = self.newest_review(review);
         let plan = self.plans.get(&assessment).cloned().unwrap_or_default();

@@ -111,7 +111,8 @@ impl ProposingReview<'_> {
         let accepted =
             change.filter(|it| it.state == FindingState::Accepted).map(|it| &it.occasion);
         let upheld = change.and_then(|it| it.upheld.as_ref());
-        let decided = finding.deleted.as_ref().or(accepted).or(upheld);
+        let deleted = finding.deleted.as_ref().filter(|_| finding.state() != FindingState::Fixed);
+        let decided = deleted.or(accepted).or(upheld);
         decided.is_some_and(|it| self.follows(it))
             && finding.compare_level(self.framework, shortfall).is_some_and(Ordering::is_ge)
     }
@@ -122,7 +123,8 @@ impl ListedFinding {
     /// accepted.
     fn closing(&self) -> Option<&Occasion> {
         let fix = self.change.as_ref().filter(|it| it.state == FindingState::Fixed);
-        self.deleted.as_ref().or(fix.map(|it| it.upheld.as_ref().unwrap_or(&it.occasion)))
+        // Deleting a finding that is fixed turns nothing down.
+        fix.map(|it| it.upheld.as_ref().unwrap_or(&it.occasion)).or(self.deleted.as_ref())
     }
 
     /// Returns whether `check` of `question` was made after `closed`.
@@ -181,20 +183,25 @@ impl FindingList<'_> {
             // Between reviews, the check of a later day doesn't renumber the earlier proposals.
             causes.sort_by_key(|(it, _)| it.check.as_ref().map(|check| check.date));
         }
+        // A finding that is reopened also covers its further questions, however they rank.
+        for (shortfall, _) in causes.iter().filter(|(_, check)| check.is_none()) {
+            self.propose_for_rating(source, shortfall, None);
+        }
         for (shortfall, check) in causes {
             if let Some(check) = check {
                 self.propose_for_check(source, &shortfall, check);
             } else {
-                self.propose_for_rating(source, &shortfall, &worst);
+                self.propose_for_rating(source, &shortfall, Some(&worst));
             }
         }
     }
 
+    /// Proposes to reopen a finding. Given the `worst` gaps, it may also propose a new one.
     fn propose_for_rating(
         &mut self,
         source: ProposingReview<'_>,
         shortfall: &Shortfall,
-        worst: &[NodeId],
+        worst: Option<&[NodeId]>,
     ) {
         let is_known = self
             .related(shortfall)
@@ -215,7 +222,7 @@ impl FindingList<'_> {
         });
         if let Some(fixed) = last.filter(|it| it.has_not_risen(source.framework, shortfall)) {
             self.propose_reopening(&fixed.id.clone(), occasion);
-        } else if shortfall.is_failure || worst.contains(&shortfall.question) {
+        } else if worst.is_some_and(|it| shortfall.is_failure || it.contains(&shortfall.question)) {
             self.propose_opening(&shortfall.question, shortfall, occasion);
         }
     }
