@@ -168,3 +168,53 @@ fn the_reply_that_was_just_opened_is_shown_and_none_is_dropped_unnoticed() {
     mara.click("Show the replies");
     mara.sees(REPLIES[2].2);
 }
+
+#[test]
+fn work_that_a_reply_reports_as_done_is_ticked_beside_its_words() {
+    let home = tempfile::tempdir().unwrap();
+    let inbox = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
+    mara.type_into("Paste names and addresses", "Abe, Head of IT, Abe@example.com");
+    mara.give_names();
+    mara.click_each(&["Email", "Add and ask"]);
+    let reply = |mara: &mut User, text: &str| {
+        mara.wait("the drafts", |it| crate::shows(it, "Options"));
+        mara.click("Close");
+        let outbox = workspace_folder(&mara.data_dir(), mara.workspace().id).join("requests");
+        let request = fs::read_to_string(outbox.join("Abe.eml")).unwrap();
+        let code = request.split(['[', ']']).nth(1).unwrap();
+        let path = inbox.path().join("Abe.eml");
+        fs::write(&path, format!("From: Abe@example.com\nSubject: Re: {code}\n\n{text}\n"))
+            .unwrap();
+        mara.drop_file(&path);
+    };
+    mara.wait("the people", |_| true);
+    let workspace = mara.workspace();
+    let review = workspace.current_review().unwrap();
+    let abe = workspace.members.values().find(|it| it.guest).unwrap();
+    let mut asked = review.questions_of(workspace.framework_of(review).unwrap(), abe.id);
+    asked.retain(|it| it.scale.is_some());
+    let line = |name: &String| format!("{name}: {}\n", if name == "T5" { 1 } else { 3 });
+    let lines: Vec<_> = asked.iter().map(|it| line(&it.reference)).collect();
+    reply(&mut mara, &lines.concat());
+    mara.follow_blue(&[&format!("Record {} answers", lines.len()), "Start answering"]);
+    mara.answer_all(3);
+    mara.click_each(&["Finish", "End collecting", "End now"]);
+    mara.decide_all(1);
+    mara.follow_blue(&[
+        "Choose owners",
+        "Confirm owners and dates",
+        "Finish review",
+        "Sign and finish",
+    ]);
+    mara.sees("Share");
+    let mut mara = mara.return_after(400);
+    mara.follow_home("Start the next review");
+    mara.follow_blue(&["Ask 1 person"]);
+    reply(&mut mara, "The backups are tested now.");
+    let title = mara.plan().actions().next().unwrap().title.clone();
+    mara.click(&format!("Done: {title}"));
+    mara.wait("the tick", |_| true);
+    assert!(mara.plan().actions().all(|it| !it.is_open()));
+}

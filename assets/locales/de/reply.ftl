@@ -6,6 +6,7 @@ reply-recorded = Schon erfasst
 reply-left-out = Ausgelassen
 reply-no-level = Diesen Reifegrad gibt es nicht
 reply-no-reason = „entfällt“ ohne Grund
+reply-as-stated = Laut Antwort
 reply-applies = Diese Frage trifft immer zu
 reply-no-answer = Kommentar ohne Antwort
 reply-twice = Zwei verschiedene Antworten

@@ -6,6 +6,7 @@ reply-recorded = Already recorded
 reply-left-out = Left out
 reply-no-level = There is no such level
 reply-no-reason = “n/a” without a reason
+reply-as-stated = As stated in their reply
 reply-applies = This question always applies
 reply-no-answer = A comment without an answer
 reply-twice = Two different answers

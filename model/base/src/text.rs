@@ -31,6 +31,13 @@ pub fn decode(bytes: &[u8]) -> Option<DecodedText<'_>> {
     if is_malformed || text.contains(is_binary) {
         return None;
     }
+    // Excel for Mac can end the lines of a CSV file with a carriage return alone.
+    let first_break = text.find(['\r', '\n']).and_then(|it| text.get(it..)).unwrap_or_default();
+    let text = if first_break.starts_with('\r') && !first_break.starts_with("\r\n") {
+        text.replace("\r\n", "\n").replace('\r', "\n").into()
+    } else {
+        text
+    };
     Some(DecodedText { text, guessed_encoding: guessed.map(Encoding::name) })
 }
 
@@ -74,5 +81,11 @@ mod tests {
         ] {
             assert_eq!(decode(bytes), None, "{bytes:?}");
         }
+    }
+
+    #[test]
+    fn lines_that_end_with_a_carriage_return_alone_are_lines() {
+        assert_eq!(decode(b"a,b\r1,\"x\ny\"\r").unwrap().text, "a,b\n1,\"x\ny\"\n");
+        assert_eq!(decode(b"a,b\r\n1,\"x\ry\"").unwrap().text, "a,b\r\n1,\"x\ry\"");
     }
 }

@@ -2,6 +2,7 @@
 //! parts that weren't read.
 
 use muster_base::ids::NodeId;
+use muster_core::text::i18n::tr;
 use muster_formats::answers::sheet::AnswerEntry;
 use muster_scoring::{answer::AnswerValue, framework::Scale};
 use serde::Serialize;
@@ -195,12 +196,13 @@ impl ReceivedAnswer {
     }
 
     /// Takes `value` as the answer. Without a reason, “not applicable” gets the note or the
-    /// person's words. The words of an unclear line are kept whole as its note.
+    /// person's words. An unclear line of several words is kept whole as its note.
     pub fn choose(&mut self, mut value: AnswerValue) {
         if self.choice.is_none()
             && matches!(self.doubt, Some(AnswerDoubt::Unclear | AnswerDoubt::Twice))
             && matches!(value, AnswerValue::Option(_) | AnswerValue::DontKnow)
-            && self.words.contains(char::is_alphabetic)
+            && self.words.split_whitespace().filter(|it| !it.contains(char::is_numeric)).count()
+                >= 3
         {
             self.entry.note = Some(self.words_with_note());
         }
@@ -209,7 +211,8 @@ impl ReceivedAnswer {
             && reason.is_empty()
         {
             let note = self.entry.note.take().filter(|it| !it.trim().is_empty());
-            *reason = note.unwrap_or_else(|| self.words.clone());
+            let words = Some(self.words.clone()).filter(|it| !it.is_empty());
+            *reason = note.or(words).unwrap_or_else(|| tr!("reply-as-stated").to_owned());
         }
         self.entry.value = Some(value);
     }

@@ -7,15 +7,21 @@ mod answer_row;
 mod reply;
 mod split_row;
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
 use egui::Ui;
+use muster_base::ids::{ActionId, ReviewId};
 use muster_core::{
     navigation::screen::Screen,
     text::{advice::Advice, i18n::tr},
 };
-use muster_intake::response::{ReceivedResponse, record::RecordReplies, waiting};
+use muster_intake::{
+    response::{ReceivedResponse, record::RecordReplies, waiting},
+    status::{find_action, request::overdue_actions},
+};
 use muster_model::{
+    content::action::ActionState,
+    plan::SetActionState,
     rights::Permission,
     snapshot::{GuestHistory, Workspace},
 };
@@ -46,6 +52,10 @@ pub struct RepliesState {
     /// Number of times that replies were opened or recorded. It keys the scroll position, so that
     /// the page starts at its top.
     times_opened: usize,
+    /// The actions that were overdue when replies were opened. Their owners were asked for an update.
+    overdue: BTreeSet<ActionId>,
+    /// The one that the user has ticked in this frame, or reopened.
+    ticked: Option<(ActionId, ReviewId)>,
     attaches_originals: bool,
     recording: Task<()>,
     /// The replies that `recording` writes.
@@ -90,7 +100,14 @@ pub fn show(
 ) {
     let Some(workspace) = cx.state.workspace else { return };
     cx.page_state.replies.history = cx.call(ReadGuestHistory { workspace });
+    let today = local_time::local_day(cx.now);
+    let shown = cx.shown().filter(|_| cx.why_not(Permission::ChangePlan).is_none());
+    let overdue = shown.map_or_default(|it| overdue_actions(it.workspace, it.review, today));
     let state = &mut cx.page_state.replies;
+    if state.responses.is_empty() {
+        state.overdue.clear();
+    }
+    state.overdue.extend(overdue.iter().map(|it| it.id));
     responses.retain(|new| !state.responses.iter().any(|it| it.is_same_reply(new)));
     // While the page is open, it also keeps naming the earlier files that had no reply.
     state.problems.retain(|it| !state.responses.is_empty() && !problems.contains(it));
@@ -182,6 +199,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     layout::keyed(ui, cx.page_state.replies.times_opened, |ui| {
         layout::with_footer(ui, cx, content, |ui, cx| draw_footer(ui, cx, &preview));
     });
+    if let Some((id, review)) = cx.page_state.replies.ticked.take()
+        && let Some(action) = find_action(workspace, review, id)
+    {
+        let today = local_time::local_day(cx.now);
+        let state =
+            if action.is_closed() { ActionState::Open } else { ActionState::Done(Some(today)) };
+        cx.apply(&SetActionState { review, action: id, state });
+    }
     if cx.page_state.replies.preview.is_none() {
         ui.ctx().request_repaint();
     }

@@ -16,6 +16,7 @@ use muster_intake::response::{
     ReceivedResponse, describe,
     preview::{PreviewRow, PreviewedResponse},
 };
+use muster_intake::status::find_action;
 use muster_model::snapshot::Workspace;
 
 use super::{
@@ -261,14 +262,15 @@ impl<'a> ShownReply<'a> {
         edited: &mut ReceivedResponse,
     ) {
         let context = &self.response().context;
-        let count = if self.response().answers.iter().all(|it| it.words.is_empty()) && context.keeps_rest {
-            // Last time's answers must not push the only words out of sight.
-            context.remarks.len()
-        } else if context.remarks_above > MAX_LINES_ABOVE {
-            0
-        } else {
-            context.remarks_above
-        };
+        let count =
+            if self.response().answers.iter().all(|it| it.words.is_empty()) && context.keeps_rest {
+                // Last time's answers must not push the only words out of sight.
+                context.remarks.len()
+            } else if context.remarks_above > MAX_LINES_ABOVE {
+                0
+            } else {
+                context.remarks_above
+            };
         let (above, below) = context.remarks.split_at(count.min(context.remarks.len()));
         let [above, below] = [above, below].map(|it| self.lines_without_row(it));
         if !above.is_empty() {
@@ -290,6 +292,7 @@ impl<'a> ShownReply<'a> {
                 ui.spacing_mut().item_spacing.y = theme::XS;
                 ui.add_space(split_row::TEXT_OFFSET);
                 self.draw_unread(ui, state);
+                self.draw_overdue(ui, state, workspace);
                 // A reply without answers is usual if nothing has changed.
                 let is_usual = self.previewed.rest > 0 || context.keeps_rest;
                 let notices = edited.context.notices.iter_mut();
@@ -299,6 +302,23 @@ impl<'a> ShownReply<'a> {
                 }
             },
         );
+    }
+
+    /// Draws a tick for each overdue action of the sender, because their words may report it done.
+    fn draw_overdue(self, ui: &mut Ui, state: &mut RepliesState, workspace: &Workspace) {
+        let ReceivedResponse { review, respondent: Some(sender), .. } = *self.response() else {
+            return;
+        };
+        let actions = state.overdue.iter().filter_map(|it| find_action(workspace, review, *it));
+        for action in actions.filter(|it| it.is_assigned_to(Some(sender)) && it.routine.is_none()) {
+            let mut is_done = action.is_closed();
+            layout::keyed(ui, action.id, |ui| {
+                field::bare_tick(ui, &mut is_done, &tr!("plan-done-of", title = &action.title))
+            });
+            if is_done != action.is_closed() {
+                state.ticked = Some((action.id, review));
+            }
+        }
     }
 
     /// Returns `lines` without those that a row shows already, because they mention its question.
