@@ -7,7 +7,7 @@ mkdir -p "$1"
 out=$(cd "$1" && pwd)
 cd "$(dirname "$0")/../.."
 . app/packaging/metadata
-cargo build --release --locked --package muster \
+cargo build --profile dist --locked --package muster \
   --target aarch64-apple-darwin --target x86_64-apple-darwin
 
 work=$(mktemp -d)
@@ -15,7 +15,7 @@ trap 'rm -rf "$work"' EXIT
 volume=$work/volume
 contents=$volume/Muster.app/Contents
 mkdir -p "$contents"/{MacOS,Resources,Applications} "$work/muster.iconset"
-lipo -create "${CARGO_TARGET_DIR:-target}"/{aarch64,x86_64}-apple-darwin/release/muster \
+lipo -create "${CARGO_TARGET_DIR:-target}"/{aarch64,x86_64}-apple-darwin/dist/muster \
   -output "$contents/MacOS/muster"
 sed "s/@VERSION@/$numeric_version/; s/@ID@/$app_id/" app/packaging/Info.plist > "$contents/Info.plist"
 app/packaging/licences.py "$contents/Resources" aarch64-apple-darwin

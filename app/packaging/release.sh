@@ -20,8 +20,8 @@ if [ -z "$built" ]; then
   [ "$target" = "$PWD/target" ] || flags+=" --remap-path-prefix=$target=muster/target"
   # The crate age embeds this time, and Cargo doesn't compile it again when the time changes. So it is a constant.
   SOURCE_DATE_EPOCH=1 RUSTFLAGS=$flags \
-    cargo build --release --locked --package muster
-  built=$target/release
+    cargo build --profile dist --locked --package muster
+  built=$target/dist
 fi
 
 work=$(mktemp -d)

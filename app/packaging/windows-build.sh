@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a command of Cargo for Windows on Debian or Ubuntu, with icon, version and manifest in each program.
-# app/packaging/windows-build.sh build --release --package muster
+# app/packaging/windows-build.sh build --profile dist --package muster
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # On this target the lint is also raised for initialisers that are constant.

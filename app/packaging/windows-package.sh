@@ -4,7 +4,7 @@
 set -euo pipefail
 [ $# -ge 1 ] || { sed -n '2,3p' "$0" >&2; exit 2; }
 mkdir -p "$1"
-out=$(realpath "$1") profile=${2:-release}
+out=$(realpath "$1") profile=${2:-dist}
 cd "$(dirname "$0")/../.."
 .ci/packages.sh nsis zip
 app/packaging/windows-build.sh build --profile "$profile" --package muster --package muster-launcher
@@ -24,7 +24,7 @@ cp README.md LICENSE-* "$files"
 
 # The best compression takes minutes for the large programs of a development build.
 compression=()
-[ "$profile" = release ] || compression=("-XSetCompressor /FINAL zlib")
+[ "$profile" = dist ] || compression=("-XSetCompressor /FINAL zlib")
 makensis -V2 -INPUTCHARSET UTF8 "${compression[@]}" -DFILES="$files" \
   -DVERSION="$version" -DNUMERIC_VERSION="$numeric_version" \
   -DICON="$target/cross/resources-$version/muster.ico" -DOUT="$out/muster-$version-windows-setup.exe" assets/desktop/muster.nsi

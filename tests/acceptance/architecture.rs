@@ -421,8 +421,6 @@ const DIRECT_ENCODERS: &[&str] = &[
     "model/base/src/encoding.rs",
     // An operation of a newer version has no encoding.
     "model/workspace/src/control/op.rs",
-    // A bundle is written into a stream.
-    "sync/node/src/format/bundle.rs",
     // A record that can't be written is an error of the report, as in every other format.
     "app/report/src/json.rs",
     // These are never signed or hashed, and can hold paths, which needn't be UTF-8.

@@ -99,6 +99,7 @@ const INVISIBLE: &[&str] = &[
     ".request_discard",
     "Id::new",
     "Id::unique",
+    "LongList::show",
     "Panel::bottom",
     "Panel::left",
     "Panel::right",

@@ -7,6 +7,7 @@ mod bundles;
 mod clocks;
 mod convergence;
 mod folders;
+mod large_files;
 mod meeting;
 mod network;
 mod random_histories;

@@ -1,15 +1,11 @@
 #!/usr/bin/env bash
-# Builds the program and the benchmark, and prints the tables of the README. Needs Linux, Xvfb and xdotool.
-# Arguments select parts: sizes such as 50x356 or 200-imported, `clients` and `imports`. MUSTER_PROGRAM and MUSTER_PREVIOUS
-# name this program and the previous release, if they are built already.
+# Builds this release and the previous one as they are shipped, and runs the benchmark. Arguments go to run.py.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-
-MUSTER_PREVIOUS=$(tests/system/previous-release.sh release)
-export MUSTER_PREVIOUS
-if [ -z "${MUSTER_PROGRAM:-}" ]; then
-  cargo build --release
-  export MUSTER_PROGRAM=${CARGO_TARGET_DIR:-target}/release/muster
-fi
-xvfb-run --auto-servernum --server-args='-screen 0 1440x900x24 -noreset' \
-  cargo run --release --manifest-path tests/bench/Cargo.toml -- "$@"
+.ci/packages.sh time xvfb xauth xdotool libgl1-mesa-dri libegl1 libxkbcommon-x11-0 libreoffice-calc-nogui
+previous=$(tests/system/previous-release.sh release)
+cargo build --locked --profile dist --package muster --package muster-bench
+built=${CARGO_TARGET_DIR:-target}/dist
+mkdir -p .ci/out
+PYTHONDONTWRITEBYTECODE=1 xvfb-run --auto-servernum --server-args='-screen 0 1440x900x24 -noreset' tests/bench/run.py \
+  --program "$built/muster" --previous "$previous" --start "$built/muster-bench" --out .ci/out/benchmark.csv "$@"

@@ -113,7 +113,7 @@ fn one_click_saves_everything_for_all_members() {
     assert!(requested[0].ends_with("recipient: None, passphrase: None }"), "{requested:?}");
     assert!(shows(&window, "Preparing the file"));
     let reply_content =
-        ExportedFile { bytes: vec![0; 3000], envelopes: 12, ..ExportedFile::default() };
+        ExportedFile { content: vec![0; 3000].into(), envelopes: 12, ..ExportedFile::default() };
     reply::<ExportBundle>(&mut window, &fake_node, Ok(reply_content));
     super::wait_until(&mut window, |it| shows_text(it, "was saved"));
     assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
@@ -205,7 +205,8 @@ fn with_a_real_node_a_bundle_of_this_device_has_nothing_new() {
         window.run_steps(1);
         thread::park_timeout(POLL_INTERVAL);
     }
-    let ExportedFile { bytes, envelopes, .. } = task.take_value().unwrap();
+    let ExportedFile { content, envelopes, .. } = task.take_value().unwrap();
+    let bytes = content.to_bytes().unwrap();
     assert!(envelopes > 0);
     let path = folder.path().join("own.bundle");
     muster_window::files::write_file(&path, &bytes).unwrap();

@@ -17,7 +17,11 @@ use super::{
 };
 
 async fn export_to(node: &NodeHandle, workspace: WorkspaceId, path: &Path) {
-    fs::write(path, node.export_bundle(workspace, None, None).await.unwrap().bytes).unwrap();
+    fs::write(
+        path,
+        node.export_bundle(workspace, None, None).await.unwrap().content.to_bytes().unwrap(),
+    )
+    .unwrap();
 }
 
 #[test]
@@ -36,7 +40,7 @@ fn a_later_member_opens_a_colleagues_bundle_until_they_are_removed() {
         join_with(&fay, make_ticket(&mara, id, JoiningPerson::NewRespondent, "Fay").await).await;
         fay.stop().await;
         edit(&mara, id, Edit::Remove(member_named(&synced_workspace(&mara), "Fay").id)).await;
-        let removal = mara.export_bundle(id, None, None).await.unwrap().bytes;
+        let removal = mara.export_bundle(id, None, None).await.unwrap().content.to_bytes().unwrap();
         mara.stop().await;
         let jonas = start_online(&devices.data_dir(PAD)).await;
         jonas.import_bundle(removal, None, BundleImportMode::Apply).await.unwrap();

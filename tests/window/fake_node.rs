@@ -179,6 +179,7 @@ impl FakeNodeState {
                 let report = make_report(it.source(), &it.options, it.format).unwrap();
                 std::fs::write(it.file.as_ref().unwrap(), &report.bytes).unwrap();
                 ReportWritten {
+                    size: report.bytes.len() as u64,
                     report,
                     has_template: false,
                     version: None,

@@ -28,7 +28,13 @@ const JOINING_DEVICE: DeviceId = DeviceId::from_bytes([90; 32]);
 /// Returns the node's reply about Tom's request. `bytes` are the file to send, if there is one.
 fn join_file(workspace: WorkspaceId, bytes: Option<Vec<u8>>) -> JoinFile {
     let name = "Tom Brandt".to_owned();
-    JoinFile { workspace, device: JOINING_DEVICE, name, bytes, has_reply: false }
+    JoinFile {
+        workspace,
+        device: JOINING_DEVICE,
+        name,
+        bundle: bytes.map(Into::into),
+        has_reply: false,
+    }
 }
 
 #[test]

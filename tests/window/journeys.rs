@@ -17,7 +17,7 @@ use muster_model::{
     snapshot::Workspace,
 };
 use muster_scoring::answer::{AnswerValue, judgement::Decision};
-use muster_sync::node::{self, command::ExportedFile, state::SafetyStep};
+use muster_sync::node::{self, state::SafetyStep};
 use muster_window::{
     app::App,
     bridge::{Call, requests::Run},
@@ -310,8 +310,13 @@ fn a_bundle_carries_answers_from_one_window_to_the_other() {
     let path = devices.folder.path().join("from-jonas.bundle");
     block_on(async {
         let node = node::start_node(offline_options(&devices.data_dir(PAD))).await.unwrap();
-        let ExportedFile { bytes, .. } =
-            node.export_bundle(devices.workspace, None, None).await.unwrap();
+        let bytes = node
+            .export_bundle(devices.workspace, None, None)
+            .await
+            .unwrap()
+            .content
+            .to_bytes()
+            .unwrap();
         muster_window::files::write_file(&path, &bytes).unwrap();
         node.stop().await;
     });

@@ -5,7 +5,7 @@ use muster_base::ids::MemberId;
 use muster_core::navigation::screen::Screen;
 use muster_model::control::op::Role;
 use muster_scoring::answer::AnswerValue;
-use muster_sync::node::command::{BundleImportMode, ExportedFile};
+use muster_sync::node::command::BundleImportMode;
 use tokio::join;
 
 use super::{
@@ -141,7 +141,8 @@ fn unsynced_answers_of_a_revoked_device_are_named_and_can_be_given_again() {
     block_on(async {
         let pad = start_online(&devices.data_dir(PAD)).await;
         let workspace = devices.workspace;
-        let ExportedFile { bytes, .. } = pad.export_bundle(workspace, None, None).await.unwrap();
+        let bytes =
+            pad.export_bundle(workspace, None, None).await.unwrap().content.to_bytes().unwrap();
         pad.stop().await;
         let laptop = start_online(&devices.data_dir(LAPTOP)).await;
         let mode = BundleImportMode::Apply;

@@ -788,3 +788,24 @@ fn an_owner_typed_before_the_new_row_appears_is_kept() {
             .is_some_and(|it| it == "Marit")
     });
 }
+
+#[test]
+fn a_long_plan_draws_only_the_rows_in_view_and_tab_reaches_the_others() {
+    let mut test_review = test_review();
+    for n in 20..250 {
+        add_action(&mut test_review, n, &[ActionEntry::Title(format!("Task {n:03}"))]);
+    }
+    let (mut window, _) = open_sized(test_review.node_state(), DEFAULT_SIZE);
+    open_workspace_on(&mut window, Screen::Plan);
+    let ((), work) = muster_base::work::measure(|| window.step());
+    assert!((5..30).contains(&work.rows_drawn), "{} rows", work.rows_drawn);
+    let is_far_row_drawn = |window: &Harness<'_, App>| shows_text(window, "Task 045");
+    assert!(!is_far_row_drawn(&window));
+    for _ in 0..250 {
+        if is_far_row_drawn(&window) {
+            return;
+        }
+        press_key(&mut window, egui::Key::Tab);
+    }
+    panic!("Tab doesn't lead through the rows");
+}

@@ -147,4 +147,14 @@ fn the_slides_and_the_report_are_previewed_page_by_page() {
         press(&mut window, "Next");
         super::wait_until(&mut window, |it| shows_text(it, second));
     }
+    let ((), work) = muster_base::work::measure(|| {
+        for (button, text) in [
+            ("Next", "\nBasis of this assessment"),
+            ("Previous", "Next steps towards Optimized:\n"),
+        ] {
+            press(&mut window, button);
+            super::wait_until(&mut window, |it| shows_text(it, text));
+        }
+    });
+    assert_eq!(work.layouts, 0, "the layout of the first page serves all");
 }

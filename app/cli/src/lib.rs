@@ -299,7 +299,11 @@ async fn prepare_session(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<Vec<String>, Failure> {
-    session.close_on_signal()?;
+    let may_write_large_file =
+        matches!(command, DataCommand::Export(_) | DataCommand::Report(_) | DataCommand::Member(_));
+    if may_write_large_file || session.has_folders() {
+        session.close_on_signal()?;
+    }
     // The request to join goes with the answers, so `send` asks only once.
     let asks_later = matches!(command, DataCommand::Send(_))
         && session.synced_workspace().is_ok_and(|it| it.sync.joining.is_some());

@@ -11,6 +11,7 @@ pub(crate) mod mapping;
 pub(crate) mod notes;
 pub(crate) mod recovery_code;
 pub(crate) mod remedies;
+pub(crate) mod waiting_line;
 
 use std::{
     borrow::Cow,

@@ -19,7 +19,7 @@ use muster_core::{
         i18n::tr,
         labels::{self, join_names},
     },
-    use_case::app_node::AppNode,
+    use_case::{CaseError, app_node::AppNode},
 };
 use muster_model::{
     review::RecordAnswers,
@@ -31,7 +31,7 @@ use muster_scoring::{
     framework::{Framework, Node},
 };
 use muster_sync::{
-    format::address::NetworkMode,
+    format::{address::NetworkMode, bundle::UnwrittenFile},
     node::{
         self, clock,
         state::{NodeState, SyncedWorkspace, unfinished::StepKind},
@@ -40,6 +40,8 @@ use muster_sync::{
 use muster_system::{
     background::{BackgroundState, BackgroundSync},
     local_time,
+    output_files::{self, Overwrite},
+    progress::WorkProgress,
 };
 use tokio::sync::broadcast::error::RecvError;
 
@@ -54,6 +56,7 @@ use crate::{
         CliOutput, OutputFormat,
         failure::Failure,
         notes::{self, device_owner},
+        waiting_line::WaitingLine,
     },
 };
 
@@ -71,6 +74,7 @@ pub(super) struct CliSession {
     has_reported_folders: AtomicBool,
     /// Whether a signal is ending the program.
     is_interrupted: Arc<AtomicBool>,
+    progress: WorkProgress,
 }
 
 /// A review with its workspace and framework.
@@ -273,6 +277,8 @@ impl CliSession {
             node.stop().await;
             return Err(failure);
         }
+        let progress = WorkProgress::default();
+        let _waiting = WaitingLine::begin(&progress);
         load_workspaces(&node, workspaces).await?;
         let initial_state = Arc::clone(&node.watch_state().borrow());
         node.read_folders().await;
@@ -286,6 +292,7 @@ impl CliSession {
             initial_state,
             has_reported_folders: AtomicBool::default(),
             is_interrupted: Arc::default(),
+            progress,
         })
     }
 
@@ -453,6 +460,28 @@ impl CliSession {
     /// Returns the node, to read from it and to sync.
     pub(super) fn node(&self) -> &AppNode {
         &self.node
+    }
+
+    /// Returns the progress that a terminal shows, and that a signal cancels.
+    pub(super) fn progress(&self) -> &WorkProgress {
+        &self.progress
+    }
+
+    /// Shows on a terminal that work goes on, until the result is dropped.
+    pub(super) fn show_waiting(&self) -> WaitingLine {
+        WaitingLine::begin(&self.progress)
+    }
+
+    /// Writes a sync file like [`write_file`](crate::arguments::files::write_file). Returns its size.
+    pub(super) fn save_sync_file(
+        &self,
+        path: &Path,
+        content: &UnwrittenFile,
+        overwrite: Overwrite,
+    ) -> Result<u64, Failure> {
+        let _waiting = self.show_waiting();
+        output_files::save_unwritten(path, content, overwrite, &self.progress)
+            .map_err(|err| CaseError::not_written(path, &err).into())
     }
 
     /// Prints events to standard error if `--verbose` is set, and else the progress of a long sync.

@@ -28,7 +28,7 @@ fn planning_assessment(workspace: &Workspace, review: ReviewId) -> Option<Assess
     Some(workspace.latest_in_series(assessment).id)
 }
 
-fn find_action(workspace: &Workspace, review: ReviewId, id: ActionId) -> Option<&Action> {
+pub fn find_action(workspace: &Workspace, review: ReviewId, id: ActionId) -> Option<&Action> {
     workspace.plans.get(&planning_assessment(workspace, review)?)?.actions.get(&id)
 }
 

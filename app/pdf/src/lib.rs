@@ -1,4 +1,4 @@
-//! The typesetter: a child process of Muster that answers one request. [`muster_pdf_call`]
+//! The typesetter: a child process of Muster that answers requests. [`muster_pdf_call`]
 //! describes how.
 
 mod fonts;
@@ -11,40 +11,47 @@ use std::{
     process::ExitCode,
 };
 
-use muster_pdf_call::{DrawnPage, DrawnPng, PdfError, PdfRequest, TYPESETTER_ARGUMENT, TypesetJob};
+use muster_pdf_call::{DrawnPage, DrawnPng, PdfError, PdfRequest, TYPESETTER_ARGUMENT};
 use resvg::{
     tiny_skia::{Pixmap, Transform},
     usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb::Database},
 };
+use typst_layout::PagedDocument;
 
 /// Returns whether this process was started as the typesetter.
 pub fn is_typesetter() -> bool {
     std::env::args_os().nth(1).is_some_and(|it| it == TYPESETTER_ARGUMENT)
 }
 
-/// Answers the request on the standard input.
+/// Answers the requests on the standard input.
 pub fn main() -> ExitCode {
-    let Err(err) = answer_request() else { return ExitCode::SUCCESS };
+    let mut document = None;
+    let answered = muster_pdf_call::answer_requests(|it| answer_request(it, &mut document));
+    let Err(err) = answered else { return ExitCode::SUCCESS };
     drop(writeln!(io::stderr(), "{err}"));
     ExitCode::FAILURE
 }
 
-fn answer_request() -> Result<(), Box<dyn Error>> {
-    let input = muster_pdf_call::receive_request()?;
-    let reply = match postcard::from_bytes(&input)? {
+/// Returns the encoded reply. `document` is the one that was laid out last.
+fn answer_request(
+    request: PdfRequest,
+    document: &mut Option<PagedDocument>,
+) -> Result<Vec<u8>, Box<dyn Error>> {
+    let reply = match request {
         PdfRequest::FindGlyphs(characters, source) => {
             postcard::to_vec(&Ok::<_, PdfError>(fonts::find_glyphs(characters, source)))
         }
         PdfRequest::Typeset(job) => postcard::to_vec(&typeset::typeset(&job)),
         PdfRequest::DrawPng(svg) => postcard::to_vec(&draw_png(&svg)),
-        PdfRequest::DrawPage(job, index) => postcard::to_vec(&draw_page(&job, index)),
+        PdfRequest::LayOut(job) => {
+            postcard::to_vec(&typeset::lay_out(&job).map(|it| document.insert(it).pages().len()))
+        }
+        PdfRequest::DrawPage(index) => postcard::to_vec(&draw_page(document.as_ref(), index)),
         PdfRequest::ShrinkPhoto(file) => {
             postcard::to_vec(&photo::shrink(&file).map_err(|err| PdfError(err.to_string())))
         }
     };
-    let mut output = io::stdout();
-    output.write_all(&reply?)?;
-    Ok(output.flush()?)
+    Ok(reply?)
 }
 
 fn draw_png(svg: &str) -> Result<DrawnPng, PdfError> {
@@ -53,15 +60,12 @@ fn draw_png(svg: &str) -> Result<DrawnPng, PdfError> {
     Ok(DrawnPng { bytes: png.into(), size: (pixels.width() / 2, pixels.height() / 2) })
 }
 
-fn draw_page(job: &TypesetJob, index: usize) -> Result<DrawnPage, PdfError> {
-    let (svg, pages) = typeset::page_svg(job, index)?;
-    let pixels = render_svg(&svg, 0.88)?;
-    Ok(DrawnPage {
-        width: pixels.width(),
-        height: pixels.height(),
-        pixels: pixels.take().into(),
-        pages,
-    })
+/// Draws the page with this index, or else the last one.
+fn draw_page(document: Option<&PagedDocument>, index: usize) -> Result<DrawnPage, PdfError> {
+    let page = document.and_then(|it| it.pages().get(index).or(it.pages().last()));
+    let page = page.ok_or_else(|| PdfError("the document has no page".to_owned()))?;
+    let pixels = render_svg(&typst_svg::svg(page, &typst_svg::SvgOptions::default()), 0.88)?;
+    Ok(DrawnPage { width: pixels.width(), height: pixels.height(), pixels: pixels.take().into() })
 }
 
 fn render_svg(svg: &str, scale: f32) -> Result<Pixmap, PdfError> {

@@ -30,18 +30,7 @@ pub(crate) fn typeset(job: &TypesetJob) -> Result<TypesetPdf, PdfError> {
     Ok(TypesetPdf { bytes: bytes.into(), pages: document.pages().len() })
 }
 
-/// Returns the page with this index or else the last one, and the number of pages.
-pub(crate) fn page_svg(job: &TypesetJob, index: usize) -> Result<(String, usize), PdfError> {
-    let document = lay_out(job)?;
-    let pages = document.pages();
-    let page = pages
-        .get(index)
-        .or(pages.last())
-        .ok_or_else(|| PdfError("the document has no page".to_owned()))?;
-    Ok((typst_svg::svg(page, &typst_svg::SvgOptions::default()), pages.len()))
-}
-
-fn lay_out(job: &TypesetJob) -> Result<PagedDocument, PdfError> {
+pub(crate) fn lay_out(job: &TypesetJob) -> Result<PagedDocument, PdfError> {
     typst::compile(&TypstWorld::new(job)?).output.map_err(|it| to_error(&it))
 }
 

@@ -29,7 +29,7 @@ use super::{
         ALERT, Block, CellAlign, Document, DocumentCell, FindingSheet, LineStyle, ScalePosition,
         Table, badge,
     },
-    logo::{LogoKind, picture_size},
+    logo::LogoKind,
 };
 
 /// Width between the margins, in twentieths of a point.
@@ -110,20 +110,13 @@ impl WordFile {
     }
 
     fn logo(&mut self, document: &Document) {
-        if let Some(logo) = &document.logo
-            && let Some((width, height)) = picture_size(logo.bytes())
-        {
-            let scaled = u64::from(width) * u64::from(LOGO_HEIGHT) / u64::from(height.max(1));
-            let full_width = u32::try_from(scaled).unwrap_or(u32::MAX).max(1);
+        if let Some(logo) = &document.logo {
+            let full_width = (u32::from(logo.size.0) * LOGO_HEIGHT / u32::from(logo.size.1)).max(1);
             let width = full_width.min(MAX_LOGO_WIDTH);
             // A logo that is too wide shrinks in both directions.
             let height = (LOGO_HEIGHT * width / full_width).max(1);
-            let picture = self.picture(
-                logo.kind(),
-                logo.bytes().to_vec(),
-                (width, height),
-                tr!("report-logo"),
-            );
+            let picture =
+                self.picture(logo.kind, logo.bytes.clone(), (width, height), tr!("report-logo"));
             self.push(Paragraph::new(Style::Normal).run(picture).align(CellAlign::End));
         }
     }

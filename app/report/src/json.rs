@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::{Map, Value};
+use serde_json::{Value, json};
 
 use super::{
     ReportError,
@@ -19,20 +19,13 @@ const DIGEST_CONTEXT: &str = "muster report part v1";
 
 /// Writes `record` without a signature.
 pub(super) fn write_json(record: &RecordFacts) -> Result<Vec<u8>, ReportError> {
-    let body = serde_json::to_value(record).map_err(|err| write_error(&err))?;
-    let mut file = Map::new();
-    file.insert("format".to_owned(), FORMAT.into());
-    file.insert("version".to_owned(), VERSION.into());
-    let digests = serde_json::to_value(part_digests(&body)).map_err(|err| write_error(&err))?;
-    file.insert("digests".to_owned(), digests);
-    file.insert("body".to_owned(), body);
-    file.insert("author".to_owned(), Value::Null);
-    file.insert("signature".to_owned(), Value::Null);
-    Ok(canonical_json(&Value::Object(file)).into_bytes())
-}
-
-fn write_error(err: &serde_json::Error) -> ReportError {
-    ReportError::Format { format: "JSON", why: err.to_string() }
+    let body = serde_json::to_value(record)
+        .map_err(|err| ReportError::Format { format: "JSON", why: err.to_string() })?;
+    let file = json!({
+        "format": FORMAT, "version": VERSION, "digests": part_digests(&body), "body": body,
+        "author": null, "signature": null,
+    });
+    Ok(canonical_json(&file).into_bytes())
 }
 
 /// Returns the digests of the parts of `body`: one for each question, such as `questions/00007`,

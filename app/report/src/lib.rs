@@ -28,6 +28,7 @@ pub mod package;
 pub mod page;
 mod pdf;
 pub mod photos;
+pub mod preview;
 pub mod profile;
 mod record;
 pub mod share;
@@ -68,7 +69,6 @@ use muster_core::{
         workspace_language::translate_workspace,
     },
 };
-pub use muster_pdf_call::DrawnPage;
 use muster_sync::node::{NodeHandle, command::CommandError};
 
 /// A report could not be made. Nothing was written.
@@ -300,23 +300,4 @@ fn gather_record(source: ReportSource<'_>, options: &ReportOptions) -> RecordFac
 
 fn compose_document(source: ReportSource<'_>, options: &ReportOptions) -> Document {
     compose::compose_document(&gather_deliverable(source, options), options)
-}
-
-/// Draws the page or slide with this index, and returns it with its text. For a report's pages
-/// other than the summary, that text is the list of sections.
-fn draw_preview(
-    source: ReportSource<'_>,
-    options: &ReportOptions,
-    index: usize,
-) -> Result<(DrawnPage, String), ReportError> {
-    source.for_readers(options.language, options, |source| {
-        if options.kind == ReportKind::Slides {
-            let deck = compose::compose_slides(&gather_deliverable(source, options), options);
-            return slides::preview::draw_slide(&deck, index);
-        }
-        let document = compose_document(source, options);
-        let is_summary = index == usize::from(document.cover.is_some());
-        let text = if is_summary { document.page.texts() } else { document.contents() }.join("\n");
-        Ok((pdf::draw_page(&document, index)?, text))
-    })
 }

@@ -1,8 +1,6 @@
 //! The user's logo on the first page: a small PNG or JPEG picture.
 
-mod picture;
-
-pub(crate) use self::picture::picture_size;
+use imagesize::ImageType;
 
 /// Maximum size of a logo, in bytes.
 pub const MAX_BYTES: usize = 2 << 20;
@@ -10,51 +8,27 @@ pub const MAX_BYTES: usize = 2 << 20;
 /// A picture whose type and size were checked.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Logo {
-    kind: LogoKind,
-    bytes: Vec<u8>,
+    pub(crate) kind: LogoKind,
+    /// Width and height in pixels. Neither is 0.
+    pub(crate) size: (u16, u16),
+    pub(crate) bytes: Vec<u8>,
 }
 
 /// Picture format of a logo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum LogoKind {
+pub(crate) enum LogoKind {
     Png,
     Jpeg,
 }
 
-/// Reason why a file can't be used as a logo.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum LogoError {
-    /// Too large.
-    #[error("the logo is larger than 2 MiB")]
-    Large,
-    /// Neither a PNG nor a JPEG picture.
-    #[error("the logo is neither a PNG nor a JPEG picture")]
-    Kind,
-}
-
 impl Logo {
-    /// Checks the size and type of a picture.
-    pub fn new(bytes: Vec<u8>) -> Result<Self, LogoError> {
-        if bytes.len() > MAX_BYTES {
-            return Err(LogoError::Large);
-        }
-        let kind = if bytes.starts_with(b"\x89PNG\r\n\x1a\n") {
-            LogoKind::Png
-        } else if bytes.starts_with(b"\xff\xd8\xff") {
-            LogoKind::Jpeg
-        } else {
-            return Err(LogoError::Kind);
-        };
-        Ok(Self { kind, bytes })
-    }
-
-    /// Returns its format.
-    pub fn kind(&self) -> LogoKind {
-        self.kind
-    }
-
-    /// Returns the content of the file.
-    pub fn bytes(&self) -> &[u8] {
-        &self.bytes
+    /// Returns `None` if `bytes` are too many, or are no picture in either format.
+    pub fn new(bytes: Vec<u8>) -> Option<Self> {
+        let found = imagesize::image_type(&bytes).ok().filter(|_| bytes.len() <= MAX_BYTES)?;
+        let known = [(ImageType::Png, LogoKind::Png), (ImageType::Jpeg, LogoKind::Jpeg)];
+        let (_, kind) = known.into_iter().find(|(it, _)| *it == found)?;
+        let size = imagesize::blob_size(&bytes).ok()?;
+        let pixels = |it: usize| u16::try_from(it).ok().filter(|it| *it > 0);
+        Some(Self { kind, size: (pixels(size.width)?, pixels(size.height)?), bytes })
     }
 }

@@ -86,12 +86,6 @@ impl ReportKind {
         matches!(self, Self::Report | Self::ReportWithSites | Self::Package)
     }
 
-    /// Returns the kind of a file in `format`, unless the user chooses another.
-    pub fn usual_for(format: ReportFormat) -> Self {
-        let mut others = [Self::Slides, Self::Record].into_iter();
-        others.find(|it| it.formats().contains(&format)).unwrap_or(Self::Report)
-    }
-
     /// Checks that it can be saved in `format`.
     pub fn check_format(self, format: ReportFormat) -> Result<(), ReportError> {
         if self.formats().contains(&format) {

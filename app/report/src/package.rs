@@ -14,7 +14,8 @@ mod ratings;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    io::{Cursor, Write as _},
+    fs::File,
+    io::{self, BufReader, Seek, Write},
 };
 
 use muster_base::ids::{FileId, MemberId, NodeId};
@@ -35,7 +36,9 @@ use muster_scoring::{
     framework::Node,
 };
 use muster_sync::node::{NodeHandle, state::SyncedWorkspace};
-use zip::{DateTime, ZipWriter, result::ZipError, write::SimpleFileOptions};
+use zip::{
+    CompressionMethod, DateTime, ZipArchive, ZipWriter, result::ZipError, write::SimpleFileOptions,
+};
 
 use self::paths::PackagePaths;
 use crate::{ReportError, ReportFormat, ReportOptions, ReportSource};
@@ -46,6 +49,12 @@ pub const EXTENSION: &str = "zip";
 /// Extensions of files that Muster never reads as a reply. A saved email can have any other.
 const NEVER_REPLIES: [&str; 13] = [
     "pdf", "docx", "pptx", "odt", "odp", "png", "jpg", "jpeg", "gif", "tif", "tiff", "webp", "zip",
+];
+
+/// Extensions of files that aren't compressed already.
+const COMPRESSIBLE: [&str; 14] = [
+    "bmp", "csv", "doc", "eml", "html", "json", "log", "md", "msg", "tif", "tiff", "txt", "xls",
+    "xml",
 ];
 
 /// Identifies a file of a package, in any language and format.
@@ -142,23 +151,29 @@ impl PackageContents {
         Self { included, missing }
     }
 
-    /// Writes the archive around the finished `report`, and returns it with the paths in it. It
-    /// fails if any of the included files can't be opened.
+    /// Returns the bytes of its attachments.
+    pub(crate) fn size(&self) -> u64 {
+        self.included
+            .iter()
+            .filter_map(|it| Some(it.attachment.as_ref()?.piece.file_ref()?.size))
+            .sum()
+    }
+
+    /// Writes the archive around the finished `report`, one file at a time, and returns the paths in
+    /// it. It fails if any of the included files can't be opened. The inner error is that of `out`.
     pub(crate) async fn write(
         &self,
         node: &NodeHandle,
-        source: ReportSource<'_>,
-        options: &ReportOptions,
+        (source, options): (ReportSource<'_>, &ReportOptions),
         report: &[u8],
-    ) -> Result<(Vec<u8>, Vec<String>), CaseError> {
+        out: impl Write + Seek,
+    ) -> Result<io::Result<Vec<String>>, CaseError> {
         if self.included.is_empty() {
             return Err(Advice::new(tr!("package-empty"), "").into());
         }
-        let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
-        // The time of an attachment would tell who added it. Most are compressed already, so more
-        // effort gains little.
+        let mut archive = ZipWriter::new(out);
+        // The time of an attachment would tell who added it.
         let format = SimpleFileOptions::default().last_modified_time(DateTime::default());
-        let format = format.compression_level(Some(1));
         let contents = self.with_shared_paths(node, source).await?;
         let mut paths = Vec::new();
         for PackageEntry { key, path, .. } in &contents.included {
@@ -173,10 +188,18 @@ impl PackageContents {
                 }
                 EntryKey::Attachment(_, file) => open_attachment(node, source, *file, path).await?,
             };
-            archive.start_file(path.as_str(), format).map_err(|err| to_error(&err))?;
-            archive.write_all(&bytes).map_err(|err| to_error(&err.into()))?;
+            let format =
+                if COMPRESSIBLE.contains(&paths::split_name(path).1.to_lowercase().as_str()) {
+                    format.compression_level(Some(1))
+                } else {
+                    format.compression_method(CompressionMethod::Stored)
+                };
+            let started = archive.start_file(path.as_str(), format).map_err(to_io_error);
+            if let Err(err) = started.and_then(|()| archive.write_all(&bytes)) {
+                return Ok(Err(err));
+            }
         }
-        Ok((archive.finish().map_err(|err| to_error(&err))?.into_inner(), paths))
+        Ok(archive.finish().map(|_| paths).map_err(to_io_error))
     }
 
     /// Gives attachments with the same content the path of the first, such as a policy that was
@@ -216,8 +239,16 @@ async fn open_attachment(
     Ok(opened?.bytes)
 }
 
-fn to_error(err: &ZipError) -> ReportError {
-    ReportError::Format { format: "ZIP", why: err.to_string() }
+fn to_io_error(err: ZipError) -> io::Error {
+    if let ZipError::Io(err) = err { err } else { err.into() }
+}
+
+/// Returns whether each file of an archive has its checksum.
+pub(crate) fn is_intact(archive: &File) -> bool {
+    let Ok(mut archive) = ZipArchive::new(BufReader::new(archive)) else { return false };
+    (0..archive.len()).all(|index| {
+        archive.by_index(index).is_ok_and(|mut it| io::copy(&mut it, &mut io::sink()).is_ok())
+    })
 }
 
 /// Lists the files of a package whose report has this `format`, in the order of the framework.

@@ -8,8 +8,8 @@ mod template_json;
 
 use std::{cell::RefCell, collections::BTreeSet};
 
-use muster_base::time::Date;
-use muster_pdf_call::{ByteBuf, DrawnPage, FontSource, PdfError, TypesetJob, TypesetPdf};
+use muster_base::{time::Date, work};
+use muster_pdf_call::{ByteBuf, FontSource, LaidOutPages, PdfError, TypesetJob, TypesetPdf};
 
 use super::{ReportError, document::Document, logo::LogoKind};
 
@@ -23,9 +23,10 @@ pub(super) fn write_pdf(document: &Document) -> Result<(TypesetPdf, BTreeSet<cha
     typeset_document(document, muster_pdf_call::typeset).map_err(to_error)
 }
 
-pub(super) fn draw_page(document: &Document, index: usize) -> Result<DrawnPage, ReportError> {
-    let drawn = typeset_document(document, |job| muster_pdf_call::draw_page(job, index));
-    Ok(drawn.map_err(to_error)?.0)
+pub(super) fn lay_out(document: &Document) -> Result<LaidOutPages, ReportError> {
+    let (pages, _missing) =
+        typeset_document(document, muster_pdf_call::lay_out).map_err(to_error)?;
+    Ok(pages)
 }
 
 pub(super) fn to_error(PdfError(why): PdfError) -> ReportError {
@@ -42,6 +43,7 @@ fn typeset_document<T>(
         |it: char| !it.is_whitespace() && !it.is_control() && !muster_base::names::is_invisible(it);
     missing.retain(|it| !shipped.contains(it) && is_visible(*it));
     let typeset = |installed: BTreeSet<char>| {
+        work::count(|it| &it.layouts);
         let lacking = &missing - &installed;
         Ok((call(typeset_job(document, &shipped, installed))?, lacking))
     };
@@ -73,9 +75,9 @@ fn typeset_job(
     shipped: &BTreeSet<char>,
     installed: BTreeSet<char>,
 ) -> TypesetJob {
-    let logo = document.logo.as_ref().map(|it| match it.kind() {
-        LogoKind::Png => ("logo.png", it.bytes()),
-        LogoKind::Jpeg => ("logo.jpg", it.bytes()),
+    let logo = document.logo.as_ref().map(|it| match it.kind {
+        LogoKind::Png => ("logo.png", it.bytes.as_slice()),
+        LogoKind::Jpeg => ("logo.jpg", it.bytes.as_slice()),
     });
     let has_glyph = |it: char| shipped.contains(&it) || installed.contains(&it);
     let report = template_json::template_data(document, logo.map(|(name, _)| name), &has_glyph);

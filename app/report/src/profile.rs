@@ -108,7 +108,7 @@ impl ProfileFile {
 
 /// Reads a logo.
 pub fn read_logo(path: &Path) -> Result<Logo, Advice> {
-    Logo::new(read_file(path)?).map_err(|_unfit| {
+    Logo::new(read_file(path)?).ok_or_else(|| {
         let headline = tr!("settings-profile-no-logo", path = path.display().to_string());
         Advice::new(headline, tr!("settings-profile-no-logo-remedy"))
     })

@@ -145,11 +145,7 @@ impl RecordFacts {
                 .map(|it| formatter.describe_late(it))
                 .collect(),
             findings: plan.all_findings().map(RecordedFinding::new).collect(),
-            actions: source
-                .current_actions(plan_day)
-                .into_iter()
-                .map(|it| RecordedAction::new(source, it, plan_day))
-                .collect(),
+            actions: actions::gather_actions(source, plan_day),
             exported_actions: list_exported_actions(source, &plan, None),
             routines: actions::gather_routines(source, plan_day),
             follow_ups: actions::describe_follow_ups(source, &plan),

@@ -1,7 +1,12 @@
 //! The use case that saves a report, the board summary, slides, the package for an auditor or the
 //! record.
 
-use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
+use std::{
+    collections::BTreeSet,
+    io::Cursor,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use muster_base::{ids::EnvelopeId, time::Date};
 use muster_core::{
@@ -22,14 +27,19 @@ use muster_model::{
 };
 use muster_scoring::framework::Framework;
 use muster_sync::node::{NodeHandle, clock, command::CommandError, state::Handouts};
-use muster_system::output_files::{self, Overwrite};
+use muster_system::{
+    input_files,
+    output_files::{self, LargeFile, Overwrite},
+    progress::WorkProgress,
+};
 use serde::Serialize;
 
 use crate::{
-    DrawnPage, FinishedReport, IssuerCode, ReportError, ReportFormat, ReportKind, ReportOptions,
-    ReportSource, make_signed_report,
+    FinishedReport, IssuerCode, ReportError, ReportFormat, ReportKind, ReportOptions, ReportSource,
+    make_signed_report,
     package::{self, PackageContents, PackageEntry},
     photos::load_photos,
+    preview::ReportPreview,
     profile::{self, ProfileFile},
     template,
 };
@@ -50,6 +60,7 @@ pub struct ShareReport {
     /// The file to write; `None` leaves the content to the caller.
     pub file: Option<PathBuf>,
     pub overwrite: Overwrite,
+    pub progress: WorkProgress,
 }
 
 /// A report that was saved.
@@ -62,7 +73,7 @@ pub struct ReportSaved {
     file: String,
     extension: &'static str,
     /// Size of the file.
-    bytes: usize,
+    bytes: u64,
     /// Number of sections or sheets, if the format has them.
     parts: Option<usize>,
     questions: Option<usize>,
@@ -83,6 +94,8 @@ pub struct ReportSaved {
 #[derive(Debug)]
 pub struct ReportWritten {
     pub report: FinishedReport,
+    /// Size of the file. The bytes of `report` are those of a package only if it has no path.
+    pub size: u64,
     /// Whether it uses a template of the user.
     pub has_template: bool,
     /// Its standing and the day of its plan; `None` for the record.
@@ -102,9 +115,9 @@ impl From<ReportError> for CaseError {
 }
 
 impl ShareReport {
-    /// Draws the page or slide with this index, and returns it with its text.
-    pub fn draw_preview(&self, index: usize) -> Result<(DrawnPage, String), CaseError> {
-        Ok(crate::draw_preview(self.source(), &self.options_with_profile()?, index)?)
+    /// Lays out its pages or slides for a preview.
+    pub fn lay_out(&self) -> Result<ReportPreview, CaseError> {
+        Ok(ReportPreview::new(self.source(), &self.options_with_profile()?)?)
     }
 
     fn options_with_profile(&self) -> Result<ReportOptions, CaseError> {
@@ -123,6 +136,41 @@ impl ShareReport {
             options.template = Some(Arc::new(template::read_template(&path)?));
         }
         Ok(options)
+    }
+
+    /// Writes the `report` or its package. Returns the size of the file, and the paths in a package.
+    async fn save(
+        &self,
+        node: &NodeHandle,
+        options: &ReportOptions,
+        report: &mut Vec<u8>,
+    ) -> Result<(u64, Option<Vec<String>>), CaseError> {
+        let path = self.file.as_deref().unwrap_or(Path::new("-"));
+        let not_written = |err| CaseError::not_written(path, &err);
+        let size = self.package.as_ref().map_or(0, PackageContents::size) + report.len() as u64;
+        let work = self.progress.count_to(size);
+        work.advance(0).map_err(not_written)?;
+        let mut files = None;
+        if let Some(package) = &self.package {
+            let input = (self.source(), options);
+            if self.file.is_some() && !input_files::is_stream(path) {
+                let mut file =
+                    LargeFile::create(path, self.overwrite, work).map_err(not_written)?;
+                let paths =
+                    package.write(node, input, report, &mut file).await?.map_err(not_written)?;
+                let size = file.finish(|it| Ok(package::is_intact(it))).map_err(not_written)?;
+                return Ok((size, Some(paths)));
+            }
+            // An archive is corrected while it is written, which a pipe doesn't allow.
+            let mut archive = Cursor::new(Vec::new());
+            files =
+                Some(package.write(node, input, report, &mut archive).await?.map_err(not_written)?);
+            *report = archive.into_inner();
+        }
+        if self.file.is_some() {
+            output_files::save_file(path, report, self.overwrite).map_err(not_written)?;
+        }
+        Ok((report.len() as u64, files))
     }
 
     /// Remembers today's update of `review`, if the user keeps the plan and it is a new one.
@@ -204,16 +252,7 @@ impl UseCase for ShareReport {
             (options.photos, unusable_photos) = load_photos(node, self.source(), &options).await?;
         }
         let mut report = make_signed_report(node, self.source(), &options, self.format).await?;
-        let mut files = None;
-        if let Some(package) = &self.package {
-            let (bytes, paths) =
-                package.write(node, self.source(), &options, &report.bytes).await?;
-            (report.bytes, files) = (bytes, Some(paths));
-        }
-        if let Some(path) = &self.file {
-            output_files::save_file(path, &report.bytes, self.overwrite)
-                .map_err(|err| CaseError::not_written(path, &err))?;
-        }
+        let (size, files) = self.save(node, &options, &mut report.bytes).await?;
         let version = chosen.filter(|_| options.kind != ReportKind::Record).map(|it| {
             (
                 ReportStanding::new(&self.workspace, review, it),
@@ -235,7 +274,15 @@ impl UseCase for ShareReport {
             drop(node.note_handouts(self.workspace.id, shared).await);
         }
         let has_template = options.template.is_some();
-        Ok(ReportWritten { report, has_template, version, unrecorded, unusable_photos, files })
+        Ok(ReportWritten {
+            report,
+            size,
+            has_template,
+            version,
+            unrecorded,
+            unusable_photos,
+            files,
+        })
     }
 
     fn outcome(
@@ -246,6 +293,7 @@ impl UseCase for ShareReport {
     ) -> Result<Outcome<ReportSaved>, CaseError> {
         let ReportWritten {
             report: FinishedReport { bytes, counts, missing_characters },
+            size,
             has_template,
             version,
             unrecorded,
@@ -263,7 +311,7 @@ impl UseCase for ShareReport {
             } else {
                 self.format.extension()
             },
-            bytes: bytes.len(),
+            bytes: size,
             parts: counts.parts,
             questions: counts.questions,
             answers: counts.answers,

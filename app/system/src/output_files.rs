@@ -3,6 +3,8 @@
 //! **Invariant:** a file appears whole or not at all, only its owner can read it, and it was read
 //! back.
 
+mod large;
+
 use std::{
     fs,
     io::{self, Write as _},
@@ -10,6 +12,8 @@ use std::{
 };
 
 use muster_sync::store::disk::{self, Flush};
+
+pub use self::large::{LargeFile, save_unwritten};
 
 /// Maximum number of characters before and after the last dot of a [`portable_name`].
 const MAX_NAME: usize = 60;
@@ -59,11 +63,11 @@ pub fn check_can_write(path: &Path, bytes: &[u8]) -> io::Result<()> {
 }
 
 fn read_back(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    if fs::read(path)? == bytes {
-        Ok(())
-    } else {
-        Err(io::Error::other("the disk returns other content than was written to it"))
-    }
+    if fs::read(path)? == bytes { Ok(()) } else { Err(altered_by_disk()) }
+}
+
+fn altered_by_disk() -> io::Error {
+    io::Error::other("the disk returns other content than was written to it")
 }
 
 /// Marks the file at `path` as coming from another computer, so that Office opens it in Protected

@@ -4,7 +4,7 @@
 mod chooser;
 
 use std::{
-    io::{self, Read as _},
+    io,
     path::{Path, PathBuf},
     sync::mpsc::SyncSender,
 };
@@ -17,7 +17,13 @@ use muster_core::{
         i18n::tr,
     },
 };
-use muster_system::{decrypted_copies::DecryptedCopy, desktop, input_files, output_files};
+use muster_sync::format::bundle::UnwrittenFile;
+use muster_system::{
+    decrypted_copies::DecryptedCopy,
+    desktop, input_files,
+    output_files::{self, Overwrite},
+    progress::WorkProgress,
+};
 
 use crate::{
     command::{Effect, Effects},
@@ -31,8 +37,6 @@ pub use chooser::{ask_in_window, draw_path_dialog, save_into, set_dialog_owner};
 
 /// Size limit of [`read_small_file`], in bytes.
 const MAX_SMALL_FILE: u64 = 8 * 1024 * 1024;
-/// Number of bytes by which [`read_checked`] recognises a file.
-const START_BYTES: u64 = 64;
 
 /// A file that was read.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -107,6 +111,26 @@ pub fn save_with<T: Send + 'static>(
 pub fn save_bytes(ctx: &Context, name: &str, bytes: Vec<u8>) -> Task<PathBuf, String> {
     let wait_for_path = choose_save_path(ctx, name);
     Task::spawn(ctx.clone(), move || wait_for_path().map(|path| write_file(&path, &bytes)))
+}
+
+/// Saves a sync file like [`save_bytes`]. Cancelling `progress` ends the task without a result.
+pub fn save_sync_file(
+    ctx: &Context,
+    name: &str,
+    content: UnwrittenFile,
+    progress: WorkProgress,
+) -> Task<PathBuf, String> {
+    let wait_for_path = choose_save_path(ctx, name);
+    let own_ctx = ctx.clone();
+    Task::spawn(ctx.clone(), move || {
+        let path = wait_for_path()?;
+        own_ctx.request_repaint_after(feedback::PROGRESS_PACE);
+        match output_files::save_unwritten(&path, &content, Overwrite::Allowed, &progress) {
+            Ok(_size) => Some(Ok(path)),
+            Err(_) if progress.is_cancelled() => None,
+            Err(err) => Some(Err(not_written(&path, &err))),
+        }
+    })
 }
 
 /// Saves a file from another device like [`save_bytes`], and marks it as foreign.
@@ -244,30 +268,22 @@ pub fn read_small_file(path: &Path) -> Result<FileContent, String> {
 
 /// Reads a file of at most `limit` bytes.
 pub fn read_within(path: &Path, limit: u64) -> Result<FileContent, String> {
-    read_checked(path, limit, |_first| Ok(()))
+    let bytes = input_files::read_file(path, limit).map_err(|err| not_read(path, limit, &err))?;
+    Ok(FileContent { name: name_of(path), bytes })
 }
 
-/// Reads a file of at most `limit` bytes, if `check` accepts its first 64 bytes. This way a large
-/// file of the wrong type is never read completely.
-pub fn read_checked(
-    path: &Path,
-    limit: u64,
-    check: impl FnOnce(&[u8]) -> Result<(), String>,
-) -> Result<FileContent, String> {
-    let name = path.file_name().map_or_else(String::new, |it| it.to_string_lossy().into_owned());
-    let to_sentence = |err: io::Error| {
-        if err.kind() == io::ErrorKind::FileTooLarge {
-            tr!("files-too-large", name = &name, most = limit >> 20)
-        } else {
-            tr!("files-not-read", name = &name, why = advice::io_message(&err))
-        }
-    };
-    let mut bytes = Vec::new();
-    let mut file = input_files::open_file(path).map_err(to_sentence)?;
-    (&mut file).take(START_BYTES).read_to_end(&mut bytes).map_err(to_sentence)?;
-    check(&bytes)?;
-    input_files::read_rest(file, &mut bytes, limit).map_err(to_sentence)?;
-    Ok(FileContent { name, bytes })
+/// Returns the name of a file without its folder.
+pub fn name_of(path: &Path) -> String {
+    path.file_name().map_or_else(String::new, |it| it.to_string_lossy().into_owned())
+}
+
+/// Says why a file that may have `limit` bytes can't be read.
+pub fn not_read(path: &Path, limit: u64, err: &io::Error) -> String {
+    if err.kind() == io::ErrorKind::FileTooLarge {
+        tr!("files-too-large", name = name_of(path), most = limit >> 20)
+    } else {
+        tr!("files-not-read", name = name_of(path), why = advice::io_message(err))
+    }
 }
 
 /// The attempts of a dialog to save its file.
@@ -276,12 +292,18 @@ pub struct FileSaving {
     running: Task<PathBuf, String>,
     /// Reason why the last attempt failed.
     problem: Option<String>,
+    progress: WorkProgress,
 }
 
 impl FileSaving {
-    /// Asks for a place and saves `bytes` there.
-    pub fn begin(ctx: &Context, name: &str, bytes: &[u8]) -> Self {
-        Self { running: save_bytes(ctx, name, bytes.to_vec()), problem: None }
+    /// Asks for a place and saves a sync file there.
+    pub fn begin(ctx: &Context, name: &str, content: UnwrittenFile) -> Self {
+        let progress = WorkProgress::default();
+        Self {
+            running: save_sync_file(ctx, name, content, progress.clone()),
+            problem: None,
+            progress,
+        }
     }
 
     /// Returns the path once the file is saved.
@@ -293,6 +315,9 @@ impl FileSaving {
     pub fn button(&self, ui: &mut Ui) -> Button<'static> {
         if let Some(sentence) = &self.problem {
             feedback::error_card(ui, sentence, tr!("bundles-another-place"), None);
+        }
+        if self.progress.percent().is_some() {
+            feedback::cancellable(ui, tr!("bundles-being-saved"), &self.progress);
         }
         let busy = self.running.is_running().then_some(tr!("bundles-being-saved"));
         Button::primary(tr!("bundles-save")).icon(icon::SAVE).why_not(busy)

@@ -420,10 +420,7 @@ impl eframe::App for EframeWindow {
             ui.ctx().send_viewport_cmd(egui::ViewportCommand::Maximized(true));
         }
         self.app.remember_size(ui.ctx());
-        self.app.ui(ui);
-        if self.count_frames {
-            print_frame(self.app.frames());
-        }
+        if self.count_frames { draw_and_print(&mut self.app, ui) } else { self.app.ui(ui) }
     }
 
     fn on_exit(&mut self, _gl: Option<&eframe::glow::Context>) {
@@ -439,9 +436,15 @@ impl eframe::App for EframeWindow {
     }
 }
 
-#[expect(clippy::print_stderr, reason = "asked for with MUSTER_COUNT_FRAMES")]
-fn print_frame(frames: u64) {
-    eprintln!("frame {frames}");
+#[expect(
+    clippy::print_stderr,
+    clippy::disallowed_methods,
+    reason = "asked for with MUSTER_COUNT_FRAMES"
+)]
+fn draw_and_print(app: &mut App, ui: &mut egui::Ui) {
+    let start = std::time::Instant::now();
+    app.ui(ui);
+    eprintln!("frame {} {:?} {}", app.frames(), app.state().screen, start.elapsed().as_micros());
 }
 
 #[cfg(test)]

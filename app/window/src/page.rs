@@ -23,6 +23,7 @@ pub mod evidence;
 pub mod filter;
 pub mod keys;
 pub mod levels;
+pub mod long_list;
 pub mod mapping;
 pub mod memo;
 pub mod menus;

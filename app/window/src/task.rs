@@ -13,6 +13,7 @@ use std::{
     thread,
 };
 
+use muster_base::work::Meter;
 use muster_core::{
     setup::safety::describe_keychain_failure,
     text::{
@@ -91,8 +92,10 @@ impl<T: Send + 'static> Task<T, String> {
         let (sender, receiver) = mpsc::sync_channel(1);
         let failure = String::interrupted();
         let job = JobToken::of(&ctx);
+        let meter = Meter::current();
         let started = start_thread(Box::new(move || {
-            let outcome = catch_unwind(AssertUnwindSafe(work)).unwrap_or(Some(Err(failure)));
+            let outcome =
+                catch_unwind(AssertUnwindSafe(|| meter.run(work))).unwrap_or(Some(Err(failure)));
             if sender.send(outcome).is_ok() {
                 ctx.request_repaint();
             }

@@ -1,6 +1,7 @@
 # Die Teile, aus denen jede Seite besteht.
 
 widgets-cancel = Abbrechen
+widgets-percent-done = { $n } %
 widgets-more = { $n } weitere anzeigen
 widgets-fewer = Weniger anzeigen
 widgets-hide-details = Details ausblenden

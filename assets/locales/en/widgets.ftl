@@ -1,6 +1,7 @@
 # The parts every screen is made of.
 
 widgets-cancel = Cancel
+widgets-percent-done = { $n }%
 widgets-more = Show { $n } more
 widgets-fewer = Show fewer
 widgets-hide-details = Hide the details

@@ -29,6 +29,12 @@ pub struct Work<N = usize> {
     pub dossier_keys_parsed: N,
     /// Lists of the questions to discuss. Each walks through the answers of all people.
     pub agendas: N,
+    /// Lists of all findings of a series.
+    pub finding_lists: N,
+    /// Documents that the typesetter laid out.
+    pub layouts: N,
+    /// Rows of long lists that the window drew.
+    pub rows_drawn: N,
     /// Times that the node woke up without an event.
     pub ticks: N,
 }
@@ -74,6 +80,9 @@ pub fn measure<T>(task: impl FnOnce() -> T) -> (T, Work) {
         reviews_computed: read(&counters.reviews_computed),
         dossier_keys_parsed: read(&counters.dossier_keys_parsed),
         agendas: read(&counters.agendas),
+        finding_lists: read(&counters.finding_lists),
+        layouts: read(&counters.layouts),
+        rows_drawn: read(&counters.rows_drawn),
         ticks: read(&counters.ticks),
     };
     (result, work)

@@ -166,7 +166,9 @@ impl SampleReview {
 
 /// Returns the options of the report, the slides or the record, whichever comes in `format`.
 pub(crate) fn usual_options(format: ReportFormat) -> ReportOptions {
-    ReportOptions { kind: ReportKind::usual_for(format), ..ReportOptions::default() }
+    let mut kinds = [ReportKind::Report, ReportKind::Slides, ReportKind::Record].into_iter();
+    let kind = kinds.find(|it| it.formats().contains(&format)).unwrap();
+    ReportOptions { kind, ..ReportOptions::default() }
 }
 
 fn make_report(

@@ -28,7 +28,7 @@ use muster_sync::{
     },
     node::{
         self, NodeHandle, clock,
-        command::{BundleImportMode, ExportedFile, ImportedBundle},
+        command::{BundleImportMode, ImportedBundle},
         state::{NodeEvent, NodeState},
     },
     replica::JoinAnswer,
@@ -508,8 +508,15 @@ async fn a_forged_bundle_imports_only_records_that_members_signed() {
 
     // One byte of a bundle is altered, or its end is cut off: everything is imported or nothing.
     scene.ana.answer(scene.review, "on a stick").await;
-    let ExportedFile { bytes, .. } =
-        scene.ana.node.export_bundle(workspace, None, None).await.unwrap();
+    let bytes = scene
+        .ana
+        .node
+        .export_bundle(workspace, None, None)
+        .await
+        .unwrap()
+        .content
+        .to_bytes()
+        .unwrap();
     let mut rng = SeededRng::new(9);
     for _ in 0..60 {
         let mut damaged = bytes.clone();

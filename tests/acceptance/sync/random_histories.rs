@@ -77,12 +77,17 @@ impl NodeDevice {
     /// Sends all records to `other` as a bundle.
     async fn sync_with(&self, other: &Self) {
         let workspace = self.snapshot().id;
-        let Ok(ExportedFile { bytes, .. }) = self.node.export_bundle(workspace, None, None).await
+        let Ok(ExportedFile { content, .. }) = self.node.export_bundle(workspace, None, None).await
         else {
             return;
         };
         // The import fails if the other device was removed.
-        drop(other.node.import_bundle(bytes, None, BundleImportMode::Apply).await);
+        drop(
+            other
+                .node
+                .import_bundle(content.to_bytes().unwrap(), None, BundleImportMode::Apply)
+                .await,
+        );
     }
 }
 

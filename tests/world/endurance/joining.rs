@@ -327,7 +327,8 @@ impl Team {
         let me = old.workspace().own_member().unwrap().clone();
         let new = if step == Step::Restore {
             let new = Device::start(&home).await;
-            let source = RestoreSource::Bundle { bytes: old.export().await, passphrase: None };
+            let source =
+                RestoreSource::Bundle { file: old.export().await.into(), passphrase: None };
             let request = RestoreRequest {
                 source,
                 code: RecoverySecret::parse(&self.code).unwrap(),

@@ -49,7 +49,7 @@ pub(crate) fn unwritable_stick(data_dir: &Path) -> Option<Failure> {
 
 /// Reads a file of at most `limit` bytes.
 pub(crate) fn read_file(path: &Path, limit: u64) -> Result<Vec<u8>, Failure> {
-    read_checked_file(path, limit, |_start| Ok(()))
+    input_files::read_file(path, limit).map_err(|err| not_read(path, limit, &err))
 }
 
 /// Reads the files to attach to a check.
@@ -61,29 +61,16 @@ pub(crate) fn read_check_files(paths: &[PathBuf]) -> Result<Vec<CheckFile>, Fail
     paths.iter().map(read).collect()
 }
 
-/// Reads a file of at most `limit` bytes. `check` refuses a file of another kind by its first 64
-/// bytes.
-pub(crate) fn read_checked_file(
-    path: &Path,
-    limit: u64,
-    check: impl FnOnce(&[u8]) -> Result<(), Failure>,
-) -> Result<Vec<u8>, Failure> {
-    let to_failure = |err: io::Error| {
-        if err.kind() == io::ErrorKind::FileTooLarge {
-            too_large(limit, &path.display().to_string())
-        } else if err.kind() == io::ErrorKind::InvalidInput && is_stream(path) {
-            let headline = format!("{} is a pipe or a device, not a file", path.display());
-            Failure::failed(headline, "Write to a file first, and name that")
-        } else {
-            Failure::file("read", path, &err)
-        }
-    };
-    let mut file = input_files::open_file(path).map_err(to_failure)?;
-    let mut bytes = Vec::new();
-    (&mut file).take(64).read_to_end(&mut bytes).map_err(to_failure)?;
-    check(&bytes)?;
-    input_files::read_rest(file, &mut bytes, limit).map_err(to_failure)?;
-    Ok(bytes)
+/// Returns the error for a file that may have `limit` bytes, and can't be read.
+pub(crate) fn not_read(path: &Path, limit: u64, err: &io::Error) -> Failure {
+    if err.kind() == io::ErrorKind::FileTooLarge {
+        too_large(limit, &path.display().to_string())
+    } else if err.kind() == io::ErrorKind::InvalidInput && is_stream(path) {
+        let headline = format!("{} is a pipe or a device, not a file", path.display());
+        Failure::failed(headline, "Write to a file first, and name that")
+    } else {
+        Failure::file("read", path, err)
+    }
 }
 
 /// Returns the format that the extension of `path` names, in upper or lower case. Without an

@@ -187,7 +187,9 @@ async fn export_changes(
         None => tr!("bundles-packed-members"),
     };
     let id = workspace.id;
+    let waiting = session.show_waiting();
     let bundle = session.node().export_bundle(id, recipient.map(|it| it.id), passphrase).await?;
+    drop(waiting);
     let has_answers = || {
         workspace.reviews.values().flat_map(|it| it.lanes.values()).any(|it| !it.answers.is_empty())
     };
@@ -197,7 +199,8 @@ async fn export_changes(
             "Run `muster send` first",
         ));
     }
-    save_bundle(&bundle, &args.file, args.force.into(), out)?;
+    let bytes = session.save_sync_file(&args.file, &bundle.content, args.force.into())?;
+    print_bundle(&bundle, &args.file, bytes, out)?;
     session.carry_out(&NoteBundleSaved { workspace: id, submissions: bundle.submissions }).await?;
     match recipient {
         _ if workspace.is_provisional => Ok(()),
@@ -213,15 +216,14 @@ async fn export_changes(
     }
 }
 
-/// Writes a bundle to a file, and prints its content.
-fn save_bundle(
+/// Prints the content of a bundle that was saved as `file`.
+fn print_bundle(
     bundle: &ExportedFile,
     file: &Path,
-    overwrite: files::Overwrite,
+    bytes: u64,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let ExportedFile { ref bytes, envelopes, files: attached, left_out, .. } = *bundle;
-    files::write_file(file, bytes, overwrite)?;
+    let ExportedFile { envelopes, files: attached, left_out, .. } = *bundle;
     let mut contents = match envelopes {
         0 => "a confirmation of what this device has".to_owned(),
         n => labels::count(n, "change", "changes"),
@@ -234,12 +236,12 @@ fn save_bundle(
         let left = labels::count(left_out, "attached file is", "attached files are");
         out.note(format!("{left} left out: there is no more room in this file."))?;
     }
-    let size = bytes.len().div_ceil(1024);
+    let size = bytes.div_ceil(1024);
     out.line(format!("{} holds {contents}, {size} KiB", file.display()))?;
     out.json(json!({
         "file": file.to_string_lossy(),
         "envelopes": envelopes,
-        "bytes": bytes.len(),
+        "bytes": bytes,
         "files": attached,
         "files_left_out": left_out,
     }))
@@ -257,7 +259,7 @@ fn export_review(args: &Args, session: &CliSession, out: &mut CliOutput) -> Resu
         out.note("It has no result, and lacks the answers that are secret or can't be read here.")?;
     }
     out.note("The file says who answered what, and is not encrypted.")?;
-    out.json(json!({ "file": file, "bytes": export.bytes.len() }))
+    out.json(json!({ "file": file, "bytes": export.bytes }))
 }
 
 /// Writes the dates of actions, routines and reviews in all organisations.

@@ -17,7 +17,7 @@ use muster_core::{
 use muster_model::{control::Member, snapshot::Workspace};
 use muster_sync::{
     format::{
-        bundle::{BundleCover, LockKind, Passphrase},
+        bundle::{LockKind, Passphrase},
         keys::identity::RecoverySecret,
     },
     node::command::{CommandError, RestoreRequest, RestoreSource},
@@ -28,7 +28,7 @@ use crate::{
     arguments::{UserConsent, files},
     output::{CliOutput, failure::Failure},
     session::CliSession,
-    shared::{bundle::read_bundle, profile::device_name, safety},
+    shared::{bundle::open_bundle, profile::device_name, safety},
 };
 
 /// Maximum size of a file with a recovery code, in bytes.
@@ -92,9 +92,8 @@ impl Args {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         match source {
-            RestoreSource::Bundle { bytes, passphrase } => {
-                let (cover, _locked) =
-                    BundleCover::parse_cover(bytes).map_err(CommandError::from)?;
+            RestoreSource::Bundle { file, passphrase } => {
+                let cover = file.cover().map_err(CommandError::from)?;
                 if cover.lock_kind == LockKind::Passphrase {
                     *passphrase = Some(Passphrase::new(&ask_for_secret("File passphrase:", out)?));
                 }
@@ -198,7 +197,7 @@ fn find_source(named: &str) -> Result<RestoreSource, Failure> {
         return Ok(RestoreSource::DataFolder(path.to_owned()));
     }
     if path.exists() {
-        return Ok(RestoreSource::Bundle { bytes: read_bundle(path)?, passphrase: None });
+        return Ok(RestoreSource::Bundle { file: open_bundle(path)?, passphrase: None });
     }
     match named.parse() {
         Ok(address) => Ok(RestoreSource::Device { address, relay_token: None }),

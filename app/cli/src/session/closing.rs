@@ -27,17 +27,27 @@ impl CliSession {
         self.has_reported_folders.store(true, Ordering::SeqCst);
     }
 
-    /// Lets a signal write to the folders before it ends the program, even while the command waits
-    /// for input.
+    pub(crate) fn has_folders(&self) -> bool {
+        self.node_state().workspaces.values().any(|it| !it.sync.folders.is_empty())
+    }
+
+    /// Lets a signal remove a half-written file and write to the folders before it ends the program,
+    /// even while the command waits for input.
     pub(crate) fn close_on_signal(&self) -> Result<(), Failure> {
-        if self.node_state().workspaces.values().all(|it| it.sync.folders.is_empty()) {
-            return Ok(());
-        }
+        let has_folders = self.has_folders();
+        let progress = self.progress.clone();
         let node = self.node.clone();
         let runtime = tokio::runtime::Handle::current();
         let is_interrupted = Arc::clone(&self.is_interrupted);
         Ok(signals::before_end(move || {
             is_interrupted.store(true, Ordering::SeqCst);
+            progress.cancel();
+            while progress.percent().is_some() {
+                std::thread::sleep(std::time::Duration::from_millis(10));
+            }
+            if !has_folders {
+                return;
+            }
             let warnings = runtime.block_on(stop_node(&node));
             let mut out = CliOutput::standard(OutputFormat::Text);
             // The terminal may be gone.

@@ -125,6 +125,7 @@ impl CliSession {
     }
 
     fn preview<C: UseCase>(&self, seen: &NodeState, case: &C) -> Result<Prepared, Failure> {
+        let _waiting = self.show_waiting();
         let needs_choice = C::NEEDS_WORKSPACE && case.workspace().is_none();
         let workspace =
             if needs_choice { Some(self.synced_workspace()?.workspace.id) } else { None };
@@ -139,8 +140,10 @@ impl CliSession {
         let workspace = prepared.workspace_id();
         let mut edits = prepared.changes().edits().iter();
         let changed_object = edits.find_map(|it| self.describe_ambiguous_object(workspace?, it));
+        let waiting = self.show_waiting();
         let done = self.node.work(case).await?;
         let Committed { envelopes, recovery_code } = self.node.save(prepared).await?;
+        drop(waiting);
         if let Some(changed_object) = changed_object {
             CliOutput::standard(OutputFormat::Text).note(format!("In {changed_object}:"))?;
         }

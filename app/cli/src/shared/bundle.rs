@@ -8,10 +8,11 @@ use muster_core::{
     use_case::node_calls::ImportBundle,
 };
 use muster_sync::{
-    format::bundle::{BundleCover, BundleError, LockKind, MAX_BUNDLE, RequestFile},
+    format::bundle::{BundleCover, BundleError, BundleSource, LockKind, MAX_BUNDLE, RequestFile},
     node::command::{BundleImportMode, CommandError, ImportedBundle},
     replica::BundleSummary,
 };
+use muster_system::input_files;
 use serde_json::json;
 
 use crate::{
@@ -20,16 +21,16 @@ use crate::{
     session::CliSession,
 };
 
-/// Reads a bundle. A file of another kind is refused after its first bytes.
-pub(crate) fn read_bundle(path: &Path) -> Result<Vec<u8>, Failure> {
-    files::read_checked_file(path, MAX_BUNDLE, |first| {
-        if RequestFile::is_request(first) {
-            let headline = format!("{} is a join request, not a sync file", path.display());
-            let remedy = "Open it with `muster import FILE`";
-            return Err(Failure::usage(headline, remedy));
-        }
-        BundleCover::check_start(first).map_err(|err| CommandError::from(err).into())
-    })
+/// Opens a bundle. A file of another kind is refused after its first bytes.
+pub(crate) fn open_bundle(path: &Path) -> Result<BundleSource, Failure> {
+    let opened = input_files::open_file(path).and_then(BundleSource::open);
+    let (source, start) = opened.map_err(|err| files::not_read(path, MAX_BUNDLE, &err))?;
+    if RequestFile::is_request(&start) {
+        let headline = format!("{} is a join request, not a sync file", path.display());
+        return Err(Failure::usage(headline, "Open it with `muster import FILE`"));
+    }
+    BundleCover::check_start(&start).map_err(CommandError::from)?;
+    Ok(source)
 }
 
 /// Imports a bundle, or only reads it, and prints what it brings: new workspaces, events and
@@ -40,15 +41,15 @@ pub(crate) async fn import_bundle(
     mode: BundleImportMode,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let bytes = read_bundle(file)?;
-    let (cover, _) = BundleCover::parse_cover(&bytes).map_err(CommandError::from)?;
+    let file = open_bundle(file)?;
+    let cover = file.cover().map_err(CommandError::from)?;
     session.node().load(cover.workspace).await?;
     let passphrase = match cover.lock_kind {
         LockKind::Passphrase => Some(files::read_passphrase("File passphrase:")?),
         LockKind::Members => None,
     };
     let before = session.node_state();
-    let reply = session.carry_out(&ImportBundle { bytes: bytes.into(), passphrase, mode }).await;
+    let reply = session.carry_out(&ImportBundle { file, passphrase, mode }).await;
     if matches!(&reply, Err(Failure::Command(CommandError::Bundle(BundleError::DeviceRemoved)))) {
         out.notes(session.removal_warning())?;
     }

@@ -45,6 +45,7 @@ pub(crate) async fn save(
         profile_dir: Some(session.data_dir().to_owned()),
         file,
         overwrite,
+        progress: session.progress().clone(),
     };
     let outcome = session.run(&case, UserConsent::Missing).await?;
     if case.file.is_some() { out.outcome(&outcome) } else { out.raw(&outcome.facts.content) }

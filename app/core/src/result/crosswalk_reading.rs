@@ -265,13 +265,8 @@ impl AnswerReader<'_> {
     }
 
     fn answer_evidence(&self, question: &Node, answer: &Answer) -> Vec<AnswerEvidence> {
-        let level = match &answer.value {
-            AnswerValue::Option(option) => labels::level_number(self.own, question, option),
-            AnswerValue::NotApplicable { .. }
-            | AnswerValue::DontKnow
-            | AnswerValue::Text(_)
-            | AnswerValue::Number(_) => None,
-        };
+        let level =
+            answer.value.option().and_then(|it| labels::level_number(self.own, question, it));
         let evidence = answer.evidence.iter();
         evidence.map(|it| AnswerEvidence { name: it.to_string(), level }).collect()
     }

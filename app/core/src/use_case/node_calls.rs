@@ -7,7 +7,7 @@ use muster_base::ids::{EnvelopeId, ReviewId, WorkspaceId};
 use muster_sync::{
     format::{
         address::{DeviceAddress, NetworkMode},
-        bundle::Passphrase,
+        bundle::{BundleSource, Passphrase},
         direct_sync::{Consent, DirectSync, RelayOperator},
         keys::identity::IdentityError,
         request_book::{AskedMember, RequestBook, RequestSettings},
@@ -79,7 +79,7 @@ node_calls! {
     SetProxy { proxy: Option<ProxyUrl> } = NodeHandle::set_proxy => ();
     Dial { workspace: WorkspaceId, address: DeviceAddress } = NodeHandle::dial => ();
     NoteBundleSaved { workspace: WorkspaceId, submissions: Vec<EnvelopeId> } = NodeHandle::note_bundle_saved => ();
-    ImportBundle { bytes: Arc<Vec<u8>>, passphrase: Option<Passphrase>, mode: BundleImportMode }
+    ImportBundle { file: BundleSource, passphrase: Option<Passphrase>, mode: BundleImportMode }
         = NodeHandle::import_bundle => ImportedBundle;
 }
 

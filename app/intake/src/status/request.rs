@@ -79,12 +79,22 @@ pub fn describe_workload(owner: &AskedOwner, today: Date) -> String {
     tr!("status-workload", n = owner.actions.len(), overdue = overdue)
 }
 
+/// Returns the actions for which a request for answers asks their owners for an update.
+pub fn overdue_actions<'a>(
+    workspace: &'a Workspace,
+    review: &Review,
+    today: Date,
+) -> Vec<&'a Action> {
+    let mut actions = open_actions(workspace, review, today);
+    actions.retain(|it| it.is_overdue(today));
+    actions
+}
+
 /// Returns the paragraph that reminds `member` of their overdue actions in a request for answers.
 pub(crate) fn describe_overdue(context: &RequestContext<'_>, member: MemberId) -> Option<String> {
-    let actions = open_actions(context.workspace, context.review, context.today).into_iter();
-    let overdue =
-        actions.filter(|it| it.is_assigned_to(Some(member)) && it.is_overdue(context.today));
-    let titles: Vec<String> = overdue.map(|it| overdue_line(&it.title)).collect();
+    let mut overdue = overdue_actions(context.workspace, context.review, context.today);
+    overdue.retain(|it| it.is_assigned_to(Some(member)));
+    let titles: Vec<String> = overdue.iter().map(|it| overdue_line(&it.title)).collect();
     (!titles.is_empty()).then(|| format!("{}\n{}", tr!("ask-overdue"), titles.join("\n")))
 }
 

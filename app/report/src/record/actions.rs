@@ -49,16 +49,21 @@ pub(crate) struct ActionChange {
 }
 
 impl RecordedAction {
-    pub(super) fn new(source: ReportSource<'_>, action: &Action, day: Date) -> Self {
+    fn new(
+        source: ReportSource<'_>,
+        entries: &labels::EntryLabels<'_>,
+        action: &Action,
+        day: Date,
+    ) -> Self {
         let value = |authored: &AuthoredEntry| FieldValue {
-            text: describe_entry(source, &authored.entry),
+            text: describe_entry(source, entries, &authored.entry),
             by: authored.by.map_or_else(String::new, |it| source.name_of(it)),
             at: authored.at,
         };
         let change = |step: &ActionStep| ActionChange {
             field: step.written.entry.field(),
             value: value(&step.written),
-            before: step.before.iter().map(|it| describe_entry(source, it)).collect(),
+            before: step.before.iter().map(|it| describe_entry(source, entries, it)).collect(),
             is_current: step.is_current,
         };
         let comment = |comment: &ActionComment| CommentFacts {
@@ -77,11 +82,18 @@ impl RecordedAction {
     }
 }
 
+pub(super) fn gather_actions(source: ReportSource<'_>, day: Date) -> Vec<RecordedAction> {
+    let entries = labels::EntryLabels::new(source.workspace, source.framework);
+    let actions = source.current_actions(day).into_iter();
+    actions.map(|it| RecordedAction::new(source, &entries, it, day)).collect()
+}
+
 pub(super) fn gather_routines(source: ReportSource<'_>, day: Date) -> Vec<RecordedAction> {
     let plan = source.workspace.plans.get(&source.review.assessment);
     let routines =
         plan.into_iter().flat_map(|it| it.actions.values()).filter(|it| it.routine.is_some());
-    routines.map(|it| RecordedAction::new(source, it, day)).collect()
+    let entries = labels::EntryLabels::new(source.workspace, source.framework);
+    routines.map(|it| RecordedAction::new(source, &entries, it, day)).collect()
 }
 
 pub(super) fn describe_follow_ups(source: ReportSource<'_>, view: &PlanView) -> Vec<String> {
@@ -106,12 +118,16 @@ pub(super) fn describe_follow_ups(source: ReportSource<'_>, view: &PlanView) -> 
 }
 
 /// Describes the value of a field. Owners and reviews are named as in the rest of the record.
-fn describe_entry(source: ReportSource<'_>, entry: &ActionEntry) -> String {
+fn describe_entry(
+    source: ReportSource<'_>,
+    entries: &labels::EntryLabels<'_>,
+    entry: &ActionEntry,
+) -> String {
     if let ActionEntry::Owner(Some(owner)) = entry {
         source.owner_name(owner)
     } else if let ActionEntry::Review(Some(review)) = entry {
         source.review_title(*review)
     } else {
-        labels::describe_entry(source.workspace, source.framework, entry)
+        entries.describe(entry)
     }
 }

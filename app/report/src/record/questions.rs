@@ -353,48 +353,32 @@ impl<'a> QuestionReader<'a> {
         all.into_iter().map(to_underlying_answer).collect()
     }
 
-    /// Returns the names of respondents who have changed their answer since the agreement.
-    fn changed_since(&self, id: &NodeId, agreed: &Agreement) -> Vec<String> {
-        let all = self.source.review.changed_since_agreement(id, agreed);
-        all.into_iter().map(|it| self.respondent_name(it)).collect()
-    }
-
     /// Returns the agreed answer to the question `id`; several if members recorded different ones
     /// concurrently.
     fn agreed_answers(&self, id: &NodeId) -> Vec<AgreedAnswer> {
+        let ReportSource { review, framework, .. } = self.source;
+        let name = |it| self.source.name_of(it);
         let mut out = Vec::new();
-        for (agreement, by, at) in self.source.review.dossier.agreed.get(id).into_iter().flatten() {
-            let counts = out.is_empty();
-            let answer = self.agreed_answer(id, agreement);
-            let by = by.map_or_else(String::new, |it| self.source.name_of(it));
-            out.push(AgreedAnswer { by, at: *at, counts, ..answer });
+        for (agreement, by, at) in review.dossier.agreed.get(id).into_iter().flatten() {
+            let value = agreement.value.as_ref();
+            let text = value.map(|it| labels::describe_value(framework, framework.node(id), it));
+            let dissent = agreement.dissent.iter().map(|(who, text)| (name(*who), text.clone()));
+            let changed = review.changed_since_agreement(id, agreement).into_iter();
+            out.push(AgreedAnswer {
+                text: text.unwrap_or_else(|| labels::decision(Decision::LeftOpen).to_owned()),
+                level: value.and_then(|it| level_of(framework, id, it)),
+                value: value.cloned(),
+                decision: agreement.decision,
+                reason: agreement.reason.clone(),
+                dissent: dissent.collect(),
+                by: by.map_or_default(name),
+                at: *at,
+                based_on: self.underlying_answers(agreement),
+                changed_since: changed.map(|it| self.respondent_name(it)).collect(),
+                counts: out.is_empty(),
+            });
         }
         out
-    }
-
-    /// Converts an agreement, without its author and time.
-    fn agreed_answer(&self, id: &NodeId, agreement: &Agreement) -> AgreedAnswer {
-        let framework = self.source.framework;
-        let value = agreement.value.clone();
-        let text =
-            value.as_ref().map(|it| labels::describe_value(framework, framework.node(id), it));
-        let dissent = agreement
-            .dissent
-            .iter()
-            .map(|(member, text)| (self.source.name_of(*member), text.clone()));
-        AgreedAnswer {
-            text: text.unwrap_or_else(|| labels::decision(Decision::LeftOpen).to_owned()),
-            level: value.as_ref().and_then(|it| level_of(framework, id, it)),
-            value,
-            decision: agreement.decision,
-            reason: agreement.reason.clone(),
-            dissent: dissent.collect(),
-            by: String::new(),
-            at: Timestamp::default(),
-            based_on: self.underlying_answers(agreement),
-            changed_since: self.changed_since(id, agreement),
-            counts: false,
-        }
     }
 }
 
@@ -412,11 +396,5 @@ fn answer_spread(discussion_rank: usize, it: &Disagreement) -> AnswerSpread {
 
 /// Returns the number of the level that `value` chooses.
 fn level_of(framework: &Framework, id: &NodeId, value: &AnswerValue) -> Option<usize> {
-    match value {
-        AnswerValue::Option(option) => labels::level_number(framework, framework.node(id)?, option),
-        AnswerValue::NotApplicable { .. }
-        | AnswerValue::DontKnow
-        | AnswerValue::Text(_)
-        | AnswerValue::Number(_) => None,
-    }
+    labels::level_number(framework, framework.node(id)?, value.option()?)
 }

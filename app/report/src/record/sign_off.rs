@@ -8,7 +8,7 @@ use muster_core::{
     result::sign_off::{self, SignOffRow, SignOffRowState},
     text::recording,
 };
-use muster_model::snapshot::signing::{SignOffProgress, Signature, SignatureClaim};
+use muster_model::snapshot::signing::{SignOff, SignOffProgress, Signature, SignatureClaim};
 use serde::Serialize;
 
 use crate::ReportSource;
@@ -63,16 +63,11 @@ pub(crate) struct SignatureProof {
 /// Collects requests to sign, signatures and their proofs.
 pub(super) fn gather_signatures(source: ReportSource<'_>) -> SignOffFacts {
     let ReportSource { workspace, review, .. } = source;
-    let guest_note = recording::list_guests(review, &|it| source.name_of(it));
-    let Some(sign_off) = workspace.sign_off(review.id) else {
-        let headline = sign_off::describe_progress(None);
-        let people = Vec::new();
-        return SignOffFacts { headline, complete: false, changed: false, people, guest_note };
-    };
     let name = |it: MemberId| source.name_of(it);
-    let progress = sign_off.progress();
+    let sign_off = workspace.sign_off(review.id);
+    let progress = sign_off.map_or(SignOffProgress::None, SignOff::progress);
     let approval = |(index, row): (usize, SignOffRow)| {
-        let signature = sign_off.signatures.get(index);
+        let signature = sign_off.and_then(|it| it.signatures.get(index));
         ApprovalFacts {
             name: row.name,
             state: row.state,
@@ -84,7 +79,7 @@ pub(super) fn gather_signatures(source: ReportSource<'_>) -> SignOffFacts {
         }
     };
     SignOffFacts {
-        headline: sign_off::describe_progress(Some(sign_off)),
+        headline: sign_off::describe_progress(sign_off),
         complete: progress == SignOffProgress::Signed,
         changed: progress == SignOffProgress::Differing,
         people: sign_off::sign_off_rows(workspace, review, &name)
@@ -92,7 +87,7 @@ pub(super) fn gather_signatures(source: ReportSource<'_>) -> SignOffFacts {
             .enumerate()
             .map(approval)
             .collect(),
-        guest_note,
+        guest_note: recording::list_guests(review, &name),
     }
 }
 

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     document::{shorten, to_float},
-    logo::{Logo, picture_size},
+    logo::Logo,
 };
 
 /// Width and height of the slide.
@@ -54,9 +54,7 @@ pub(super) fn draw_cover(canvas: &mut Canvas<'_>, deck: &SlideDeck) {
 }
 
 pub(super) fn draw_logo(canvas: &mut Canvas<'_>, logo: &Logo) {
-    let (width, height) = picture_size(logo.bytes()).unwrap_or((1, 1));
-    let [width, height] =
-        [width, height].map(|it| f32::from(u16::try_from(it).unwrap_or(u16::MAX)));
+    let [width, height] = [logo.size.0, logo.size.1].map(f32::from);
     let scale = (180.0 / width).min(48.0 / height);
     canvas.logo((SIZE.0 - MARGIN - width * scale / 2.0, 60.0), (width * scale, height * scale));
 }

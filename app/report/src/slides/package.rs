@@ -48,8 +48,7 @@ impl<'a> SlidePackage<'a> {
 
     /// Adds the logo, and returns the relationship by which a slide refers to it.
     pub(super) fn add_logo(&mut self, logo: &Logo) -> PartRelationship {
-        let name =
-            self.parts.add_picture("ppt/media/cover-logo", logo.kind(), logo.bytes().to_vec());
+        let name = self.parts.add_picture("ppt/media/cover-logo", logo.kind, logo.bytes.clone());
         PartRelationship::new("logo", "image", name)
     }
 

@@ -2,12 +2,12 @@
 //! shipped design.
 
 use muster_formats::slide_template::SlideFrame;
-use muster_pdf_call::{ByteBuf, DrawnPage, TypesetJob};
+use muster_pdf_call::{ByteBuf, TypesetJob};
 use serde::Serialize;
 use serde_json::json;
 
 use super::{Design, canvas::Ink, deck::SlideDeck, lay_out_cover, lay_out_slide, template};
-use crate::{ReportError, pdf};
+use crate::ReportError;
 
 /// A shape, as `slide.typ` reads it.
 #[derive(Default, Serialize)]
@@ -37,12 +37,11 @@ impl PreviewShape {
     }
 }
 
-/// Draws the slide with this index or else the last one, and returns it with its text. The cover
-/// has the index 0.
-pub(crate) fn draw_slide(
+/// Returns the job that draws the slide with this index, and its text. The cover has the index 0.
+pub(crate) fn prepare_slide(
     deck: &SlideDeck,
     index: usize,
-) -> Result<(DrawnPage, String), ReportError> {
+) -> Result<(TypesetJob, String), ReportError> {
     let template = template::shipped_template()?;
     let slide = deck.slides.iter().take(index).next_back();
     let canvas = match slide {
@@ -51,7 +50,7 @@ pub(crate) fn draw_slide(
     };
     let data = json!({ "is_cover": slide.is_none(), "shapes": canvas.preview });
     let mut files = vec![("slide.json".to_owned(), ByteBuf::from(data.to_string()))];
-    files.extend(deck.logo.as_ref().map(|it| ("logo".to_owned(), ByteBuf::from(it.bytes()))));
+    files.extend(deck.logo.as_ref().map(|it| ("logo".to_owned(), ByteBuf::from(it.bytes.clone()))));
     let job = TypesetJob {
         source: include_str!("../../../../assets/report/slide.typ").to_owned(),
         files,
@@ -59,8 +58,7 @@ pub(crate) fn draw_slide(
         identity: String::new(),
         date: None,
     };
-    let page = muster_pdf_call::draw_page(job, 0).map_err(pdf::to_error)?;
     let paragraphs = canvas.preview.iter().flat_map(|it| &it.paragraphs);
     let texts: Vec<&str> = paragraphs.map(|it| it.text.as_str()).collect();
-    Ok((DrawnPage { pages: deck.slides.len() + 1, ..page }, texts.join("\n")))
+    Ok((job, texts.join("\n")))
 }

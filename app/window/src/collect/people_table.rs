@@ -11,7 +11,7 @@ use super::{
     draw_menu, person,
 };
 use crate::{
-    page::{PageContext, ShownReview},
+    page::{PageContext, ShownReview, long_list::LongList},
     theme::{self, icon},
     widgets::{
         Button, layout,
@@ -97,16 +97,20 @@ pub(super) fn ui(
         if rows.is_empty() {
             text::muted(ui, tr!("shell-no-match"));
         }
-        for (index, row) in rows.into_iter().enumerate() {
-            if index > 0 {
-                layout::rule(ui);
+        let sought = cx.page_state.person.sought;
+        LongList::show(ui, "people", rows.len(), |ui, list| {
+            for (index, row) in rows.into_iter().enumerate() {
+                list.row(ui, (sought.is_some() && row.member == sought).into(), |ui| {
+                    if index > 0 {
+                        layout::rule(ui);
+                    }
+                    *chosen = draw_person(ui, cx, page, row, widths).or(chosen.take());
+                });
             }
-            *chosen = draw_person(ui, cx, page, row, widths).or(chosen.take());
-        }
+        });
         if page.former.is_empty() {
             return;
         }
-        let sought = cx.page_state.person.sought;
         let is_open = &mut cx.page_state.page.shows_former;
         *is_open |= sought.is_some() && page.former.iter().any(|it| it.member == sought);
         layout::rule(ui);

@@ -21,6 +21,7 @@ use crate::{
     discuss,
     page::{
         PageContext, keys,
+        long_list::{LongList, RowNeed},
         memo::PageMemo,
         question_list::{QuestionRows, QuestionScroll},
     },
@@ -359,29 +360,15 @@ fn draw_detail(
     });
 }
 
-/// Longest list of answers that is drawn completely. Of a longer list, only the visible part is
-/// drawn.
-const MAX_FULLY_DRAWN: usize = 16;
-
 /// Draws each answer to the question of `card`.
 pub(crate) fn draw_answers<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, card: &GridCard) {
-    if card.answers.len() <= MAX_FULLY_DRAWN {
-        return card.answers.iter().for_each(|it| draw_answer(ui, cx, it));
-    }
-    // The height of an answer depends on its text, and is known after it was drawn once.
-    let width = ui.available_width();
-    let id = egui::Id::unique(("heights of answers", &card.text, width.to_bits()));
-    let mut heights: Vec<f32> = ui.data(|it| it.get_temp(id)).unwrap_or_default();
-    heights.resize(card.answers.len(), 0.0);
-    for (it, height) in card.answers.iter().zip(&mut heights) {
-        let place = egui::Rect::from_min_size(ui.cursor().min, Vec2::new(width, *height));
-        if *height > 0.0 && !ui.is_rect_visible(place) {
-            ui.add_space(*height);
-            continue;
+    LongList::show(ui, ("answers", &card.text), card.answers.len(), |ui, list| {
+        for answer in &card.answers {
+            list.row(ui, RowNeed::InView, |ui| {
+                ui.scope(|ui| draw_answer(ui, cx, answer));
+            });
         }
-        *height = ui.scope(|ui| draw_answer(ui, cx, it)).response.rect.height();
-    }
-    ui.data_mut(|it| it.insert_temp(id, heights));
+    });
 }
 
 /// Draws the button that shows `question` with its levels, where an agreed answer is recorded.

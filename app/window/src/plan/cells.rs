@@ -196,6 +196,15 @@ impl<'a> Rows<'a, '_> {
         self.cx.page_state.page.cells.entry(self.view.assessment).or_default()
     }
 
+    /// Returns the rows that are unfolded, or in which something is being typed.
+    pub(super) fn busy_rows(&mut self) -> Vec<RowId> {
+        let mut rows: Vec<RowId> = self.edits().keys().map(Cell::row).collect();
+        let page = &self.cx.page_state.page;
+        rows.extend(page.unfolded.clone());
+        rows.extend(page.typed_action.as_ref().map(|(id, _)| RowId::Action(*id)));
+        rows
+    }
+
     fn suggestion(&self, action: &PlanAction) -> Option<&'a OwnerSuggestion> {
         self.suggestions.iter().find(|it| it.action == action.id)
     }

@@ -1,6 +1,8 @@
 //! The table of findings. A finding with one action is one row with one tick; further actions are
 //! indented rows.
 
+use std::collections::BTreeMap;
+
 use egui::{Label, RichText, TextStyle, Ui};
 use muster_base::ids::{Name, ReviewId};
 use muster_core::{
@@ -26,7 +28,7 @@ use super::{
     grid::{self, Column},
 };
 use crate::{
-    page::levels::severity_colors,
+    page::{levels::severity_colors, long_list::LongList},
     theme::{self, icon},
     widgets::{Button, cell, layout, picker, text},
 };
@@ -42,7 +44,7 @@ pub(super) const INDENT: f32 = theme::ROW + SEVERITY_WIDTH;
 #[derive(Debug)]
 pub(super) struct HeldRows {
     pub review: ReviewId,
-    rows: Vec<(Name, Group)>,
+    rows: BTreeMap<Name, (usize, Group)>,
 }
 
 /// The part of the table that lists a finding.
@@ -62,7 +64,8 @@ impl<'a> Rows<'a, '_> {
     /// Keeps all findings in their places, so that a change moves no other row under the pointer.
     pub(super) fn hold_rows(&mut self) {
         let review = self.shown.review.id;
-        let rows = self.view.all_findings().map(|it| (it.finding.id.clone(), Group::of(it)));
+        let rows = self.view.all_findings().enumerate();
+        let rows = rows.map(|(position, it)| (it.finding.id.clone(), (position, Group::of(it))));
         self.cx
             .page_state
             .page
@@ -72,12 +75,11 @@ impl<'a> Rows<'a, '_> {
 
     /// Returns the findings of `group`: those that are held there, and then new ones.
     fn rows_in(&self, group: Group) -> Vec<&'a PlanFinding> {
-        let held = self.cx.page_state.page.held.as_ref().map_or(&[][..], |it| &it.rows);
+        let held = self.cx.page_state.page.held.as_ref();
         let mut rows = Vec::new();
         for row in self.view.all_findings() {
-            let place = held.iter().enumerate().find(|(_, (id, _))| *id == row.finding.id);
-            let (position, its_group) =
-                place.map_or((usize::MAX, Group::of(row)), |(position, (_, it))| (position, *it));
+            let place = held.and_then(|it| it.rows.get(&row.finding.id).copied());
+            let (position, its_group) = place.unwrap_or((usize::MAX, Group::of(row)));
             if its_group == group {
                 rows.push((position, row));
             }
@@ -103,22 +105,20 @@ impl<'a> Rows<'a, '_> {
         let headings =
             [tr!("brief-finding"), tr!("plan-owner"), tr!("plan-due"), tr!("plan-field-cost")];
         grid::table(ui, grid::FINDINGS, &headings, |ui| {
-            for row in self.rows_in(Group::State(FindingState::Open)) {
-                self.draw_finding(ui, row);
-            }
+            let open = Group::State(FindingState::Open);
+            self.draw_group(ui, open, &self.rows_in(open));
             self.draw_new_rows(ui, &RowPlace::Findings);
             if has_others {
                 grid::group_row(ui, tr!("plan-other-actions"));
-                self.draw_other_actions(ui, &view.other_actions);
+                self.draw_other_actions(ui, Group::State(FindingState::Open), &view.other_actions);
                 self.draw_new_rows(ui, &RowPlace::OtherActions);
             }
             for state in [FindingState::Accepted, FindingState::Fixed] {
-                for (nth, row) in self.rows_in(Group::State(state)).into_iter().enumerate() {
-                    if nth == 0 {
-                        grid::group_row(ui, labels::finding_state(state));
-                    }
-                    self.draw_finding(ui, row);
+                let rows = self.rows_in(Group::State(state));
+                if !rows.is_empty() {
+                    grid::group_row(ui, labels::finding_state(state));
                 }
+                self.draw_group(ui, Group::State(state), &rows);
             }
             if !view.withdrawn.is_empty() {
                 grid::group_row(ui, tr!("board-withdrawn"));
@@ -153,17 +153,35 @@ impl<'a> Rows<'a, '_> {
             });
         }
         grid::group_row(ui, tr!("plan-earlier"));
-        for row in findings {
-            self.draw_finding(ui, row);
-        }
-        self.draw_other_actions(ui, &self.view.earlier_actions);
+        self.draw_group(ui, Group::Earlier, findings);
+        self.draw_other_actions(ui, Group::Earlier, &self.view.earlier_actions);
     }
 
-    fn draw_other_actions(&mut self, ui: &mut Ui, actions: &[PlanAction]) {
-        for action in actions {
-            layout::rule(ui);
-            self.draw_action(ui, None, action);
-        }
+    fn draw_group(&mut self, ui: &mut Ui, group: Group, findings: &[&PlanFinding]) {
+        let busy = self.busy_rows();
+        LongList::show(ui, format!("{group:?}"), findings.len(), |ui, list| {
+            for row in findings {
+                let is_busy = |id: &RowId| match id {
+                    RowId::Finding(id) => *id == row.finding.id,
+                    RowId::Action(id) => {
+                        row.actions.iter().chain(&row.suggestion).any(|it| it.id == *id)
+                    }
+                };
+                list.row(ui, busy.iter().any(is_busy).into(), |ui| self.draw_finding(ui, row));
+            }
+        });
+    }
+
+    fn draw_other_actions(&mut self, ui: &mut Ui, group: Group, actions: &[PlanAction]) {
+        let busy = self.busy_rows();
+        LongList::show(ui, format!("actions {group:?}"), actions.len(), |ui, list| {
+            for action in actions {
+                list.row(ui, busy.contains(&RowId::Action(action.id)).into(), |ui| {
+                    layout::rule(ui);
+                    self.draw_action(ui, None, action);
+                });
+            }
+        });
     }
 
     fn draw_finding(&mut self, ui: &mut Ui, row: &PlanFinding) {

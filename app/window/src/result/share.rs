@@ -30,7 +30,7 @@ use muster_report::{
     ReportFormat, ReportKind,
     share::{ReportSaved, ShareReport},
 };
-use muster_system::local_time;
+use muster_system::{local_time, progress::WorkProgress};
 
 use super::PageState;
 use crate::{
@@ -90,6 +90,7 @@ pub struct ShareState {
     choosing: Option<(ShareReport, Task<PathBuf, String>)>,
     /// The report that is being written.
     running_export: Task<Outcome<ReportSaved>>,
+    progress: WorkProgress,
     /// The options of the last export.
     exported: Option<ReportForm>,
     /// Result of the last export, or the reason why a chosen file can't be used.
@@ -106,6 +107,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         cx.page_state.share.choosing.take_if(|(_, task)| !task.poll().is_running())
         && let Some(path) = chosen.take_value()
     {
+        cx.page_state.share.progress = case.progress.clone();
         cx.page_state.share.running_export =
             cx.start_quietly(ShareReport { file: Some(path), ..case });
     }
@@ -120,6 +122,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         }
     } else if let Some(Err(reason)) = cx.page_state.share.result.take() {
         cx.show_failure(Advice::new(tr!("report-not-saved"), reason));
+    }
+    if cx.page_state.share.view.is_none() {
+        // This ends the typesetter that holds its pages.
+        cx.page_state.share.preview = preview::PagePreview::default();
     }
     if let Some(input) = input.filter(|_| !cx.page_state.share.storing.is_running())
         && let Some((form, mut naming)) = cx.page_state.share.requested.take()
@@ -414,7 +420,9 @@ impl ShareState {
 
     /// Stores the results of background threads.
     fn store_results(&mut self) {
-        if let Some(result) = self.running_export.take() {
+        if let Some(result) = self.running_export.take()
+            && (result.is_ok() || !self.progress.is_cancelled())
+        {
             self.result = Some(result.map_err(|it| files::describe_failure(&it)));
         }
         match self.storing.take() {
@@ -458,7 +466,7 @@ fn start_export(
 
 fn draw_export_state(ui: &mut Ui, state: &ShareState, effects: &mut Effects) {
     if state.running_export.is_running() {
-        ui.horizontal_wrapped(|ui| feedback::waiting(ui, tr!("report-being-written")));
+        feedback::cancellable(ui, tr!("report-being-written"), &state.progress);
         ui.add_space(theme::XS);
     }
     match &state.result {

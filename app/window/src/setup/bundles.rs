@@ -80,7 +80,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             BundleStage::Closed
         }
         BundleStage::Packing(purpose, task) => export::draw_packing(ui, purpose, task),
-        BundleStage::Saving(packed) => export::poll_saving(cx, packed),
+        BundleStage::Saving(packed) => export::draw_saving(ui, cx, packed),
         BundleStage::Opening(opening) => import::poll_opening(cx, opening),
         BundleStage::Locked(incoming, problem) => {
             import::draw_passphrase_dialog(ui, cx, incoming, problem)

@@ -105,7 +105,7 @@ fn draw_progress(
     mut task: Task<JoinFile>,
 ) -> JoinFileStage {
     if let Some(result) = task.take() {
-        if let Ok(file @ JoinFile { bytes: Some(_), has_reply: true, .. }) = &result
+        if let Ok(file @ JoinFile { bundle: Some(_), has_reply: true, .. }) = &result
             && let Some(synced) = cx.node_state.workspaces.get(&file.workspace)
             && let answers = received_answers(&synced.workspace, file.device)
             && answers != ReceivedAnswers::Unread
@@ -146,16 +146,16 @@ fn draw_finished(
         let why_not = draw_file(ui, cx, file);
         let accept =
             Button::primary(tr!("people-accept")).icon(icon::CHECK).why_not(why_not.as_deref());
-        let next = if file.bytes.is_some() { saving.button(ui) } else { accept };
+        let next = if file.bundle.is_some() { saving.button(ui) } else { accept };
         dialog::choice(ui, close, next)
     });
-    match (pressed, result.as_ref().ok().and_then(|it| it.bytes.as_ref())) {
+    match (pressed, result.as_ref().ok().and_then(|it| it.bundle.clone())) {
         (DialogResult::Open, ..) => {}
-        (DialogResult::With(true), Some(bytes)) => {
+        (DialogResult::With(true), Some(bundle)) => {
             *saving = FileSaving::begin(
                 ui.ctx(),
                 &FileKind::Bundle.file_name(tr!("files-name-bundle")),
-                bytes,
+                bundle,
             );
         }
         (DialogResult::With(true), None) => {
@@ -170,7 +170,7 @@ fn draw_finished(
 /// one.
 fn draw_file(ui: &mut Ui, cx: &PageContext<'_, PageState>, file: &JoinFile) -> Option<String> {
     let workspace = &cx.node_state.workspaces.get(&file.workspace)?.workspace;
-    if file.bytes.is_some() {
+    if file.bundle.is_some() {
         let sentence = if file.has_reply {
             ReceivedAnswers::Unread.describe()
         } else {

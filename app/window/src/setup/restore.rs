@@ -91,7 +91,7 @@ impl RestoreState {
         let source = match &self.backup {
             Some(Ok(Backup::Bundle(bundle))) => {
                 let passphrase = has_passphrase(bundle).then(|| Passphrase::new(&self.secret));
-                RestoreSource::Bundle { bytes: bundle.bytes.clone(), passphrase }
+                RestoreSource::Bundle { file: bundle.file.clone(), passphrase }
             }
             Some(Ok(Backup::Folder(path))) => RestoreSource::DataFolder(path.clone()),
             Some(Ok(Backup::ThisDevice(workspace))) => RestoreSource::ThisDevice(*workspace),

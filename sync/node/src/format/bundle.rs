@@ -17,9 +17,11 @@
 //!
 //! **Invariant:** no claim of a file is trusted: the cover is repeated inside the encrypted part
 //! and compared, the replica verifies every record, and sizes are limited before content is held in
-//! memory.
+//! memory. A bundle is decrypted to its end before any of it is used.
 
+mod reading;
 mod request;
+mod writing;
 
 #[cfg(test)]
 mod tests;
@@ -35,15 +37,17 @@ use muster_base::{
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
-pub use self::request::RequestFile;
-use super::legacy;
+pub(crate) use self::{
+    reading::{AttachedFiles, open_removal_notice},
+    writing::{BundleWriter, pack_removal_notice},
+};
+pub use self::{
+    reading::{BundleSource, open_bundle},
+    request::RequestFile,
+    writing::{UnwrittenFile, pack_bundle},
+};
 use crate::format::{
-    encoding::{WriterFlavor, byte_strings, decode_exact},
-    keys::{
-        self, AgeFileError, ContentKey,
-        identity::{Identity, identity_of_key},
-        open_age_file,
-    },
+    keys::{ContentKey, identity::Identity},
     receipt::Receipt,
 };
 
@@ -174,28 +178,24 @@ pub struct BundleKeys<'a> {
 }
 
 /// An opened bundle: records not yet verified.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OpenedBundle {
     /// The unencrypted part.
     pub cover: BundleCover,
     /// Records in the order of packing.
-    #[serde(with = "byte_strings")]
     pub records: Vec<Vec<u8>>,
     /// Attached files in their stored format, not verified yet.
-    #[serde(with = "byte_strings")]
     pub files: Vec<Vec<u8>>,
     /// List of what its writer had. The signature is valid.
     pub receipt: Option<Receipt>,
 }
 
 /// Content of a bundle that is being written.
-#[derive(Debug, Clone, Copy, Default, Serialize)]
+#[derive(Debug, Clone, Copy, Default)]
 pub struct BundleContent<'a> {
     /// Records of envelopes, as they are stored.
-    #[serde(serialize_with = "byte_strings::serialize")]
     pub records: &'a [Vec<u8>],
     /// Attached files in their stored format.
-    #[serde(serialize_with = "byte_strings::serialize")]
     pub files: &'a [Vec<u8>],
     pub receipt: Option<&'a Receipt>,
 }
@@ -226,140 +226,4 @@ fn strip_header<'a>(bytes: &'a [u8], magic: &[u8]) -> Result<(u8, &'a [u8]), Bun
         rest.split_first().filter(|&(first, _)| *first > 0).ok_or(BundleError::Damaged)?;
     check_readable(found.saturating_sub(1)).map_err(BundleError::OtherFormat)?;
     Ok((*found, rest))
-}
-
-/// Packs records and files of `workspace` for `lock`, with a removal notice, which may be empty.
-pub fn pack_bundle(
-    workspace: WorkspaceId,
-    created: Timestamp,
-    lock: &BundleLock<'_>,
-    content: BundleContent<'_>,
-    notice: &[u8],
-) -> Result<Vec<u8>, BundleError> {
-    let (lock_kind, key, is_for_devices) = match lock {
-        BundleLock::Devices(_) => (LockKind::Members, None, true),
-        BundleLock::ControlKey(key, devices) => {
-            (LockKind::Members, Some(key.id()), !devices.is_empty())
-        }
-        BundleLock::GroupKey(id, _) => (LockKind::Members, Some(*id), false),
-        BundleLock::Passphrase(_) => (LockKind::Passphrase, None, false),
-    };
-    let cover = BundleCover { workspace, created, lock_kind, key, is_for_devices };
-    let mut out = [MAGIC.as_slice(), &[VERSION]].concat();
-    postcard::to_extend(&cover, &mut out).map_err(not_sealed)?;
-    postcard::to_extend(notice, &mut out).map_err(not_sealed)?;
-    encrypt_into(&mut out, lock, &(VERSION, cover, content))?;
-    Ok(out)
-}
-
-/// Encrypts the records of removals to the removed devices. Returns no bytes if no device was
-/// removed.
-pub(crate) fn pack_removal_notice(
-    removed: Vec<&str>,
-    records: &[Vec<u8>],
-) -> Result<Vec<u8>, BundleError> {
-    if removed.is_empty() {
-        return Ok(Vec::new());
-    }
-    let mut out = Vec::new();
-    encrypt_into(&mut out, &BundleLock::Devices(removed), records)?;
-    Ok(out)
-}
-
-/// Encrypts `content` for `lock` and appends it to `out`.
-fn encrypt_into(
-    out: &mut Vec<u8>,
-    lock: &BundleLock<'_>,
-    content: &(impl Serialize + ?Sized),
-) -> Result<(), BundleError> {
-    let writer = WriterFlavor(encryptor_for(lock)?.wrap_output(out).map_err(not_sealed)?);
-    let encrypted = postcard::serialize_with_flavor(content, writer).map_err(not_sealed)?;
-    encrypted.finish().map_err(not_sealed)?;
-    Ok(())
-}
-
-fn not_sealed(err: impl fmt::Display) -> BundleError {
-    BundleError::NotSealed(err.to_string())
-}
-
-/// Returns the records of removals in a bundle, not verified. There are none for a device that was
-/// never removed.
-pub(crate) fn open_removal_notice(bytes: &[u8], identity: &Identity) -> Vec<Vec<u8>> {
-    let opened = BundleCover::parse_cover(bytes).ok().and_then(|(_cover, locked)| {
-        let (notice, _) = postcard::take_from_bytes::<&[u8]>(locked).ok()?;
-        let content = open_age_file(notice, identity.age_identity(), MAX_NOTICE).ok()?;
-        decode_exact(&content)
-    });
-    opened.unwrap_or_default()
-}
-
-fn encryptor_for(lock: &BundleLock<'_>) -> Result<age::Encryptor, BundleError> {
-    let for_members = |key: Option<&ContentKey>, devices: &[&str]| {
-        let holders = key.map(|it| identity_of_key(it).age_identity().to_public());
-        // A device with an invalid recipient gets nothing. The others aren't affected.
-        let devices = devices.iter().filter_map(|it| keys::parse_recipient(it));
-        let all: Vec<keys::Recipient> = holders.into_iter().chain(devices).collect();
-        age::Encryptor::with_recipients(all.iter().map(|it| it as &dyn age::Recipient))
-    };
-    let encryptor = match lock {
-        BundleLock::Devices(devices) => for_members(None, devices),
-        BundleLock::ControlKey(key, devices) => for_members(Some(key), devices),
-        BundleLock::GroupKey(_, recipient) => for_members(None, &[recipient]),
-        BundleLock::Passphrase(passphrase) if passphrase.is_weak() => {
-            return Err(BundleError::WeakPassphrase);
-        }
-        BundleLock::Passphrase(passphrase) => {
-            let recipient = passphrase.to_age_recipient();
-            age::Encryptor::with_recipients(std::iter::once(&recipient as &dyn age::Recipient))
-        }
-    };
-    encryptor.map_err(not_sealed)
-}
-
-/// Opens a bundle of `workspace`. The records are split, not verified.
-///
-/// # Errors
-///
-/// - those of [`BundleCover::parse_cover`], and [`BundleError::OtherWorkspace`]
-/// - [`BundleError::NotForUs`], [`BundleError::NeedsPassphrase`] or
-///   [`BundleError::WrongPassphrase`] if other `keys` might open it
-/// - [`BundleError::TooLarge`] if the content exceeds [`MAX_CONTENT`]
-/// - [`BundleError::Damaged`] if it is cut off or altered, or its receipt is invalid
-pub fn open_bundle(
-    bytes: &[u8],
-    workspace: WorkspaceId,
-    keys: BundleKeys<'_>,
-) -> Result<OpenedBundle, BundleError> {
-    let (cover, locked) = BundleCover::parse_cover(bytes)?;
-    if cover.workspace != workspace {
-        return Err(BundleError::OtherWorkspace);
-    }
-    let (_notice, locked) =
-        postcard::take_from_bytes::<&[u8]>(locked).ok().ok_or(BundleError::Damaged)?;
-    let (opened, other_key) = match cover.lock_kind {
-        LockKind::Members => {
-            let identity = keys.identity.age_identity();
-            (open_age_file(locked, identity, MAX_CONTENT), BundleError::NotForUs)
-        }
-        LockKind::Passphrase => {
-            let identity = keys.passphrase.ok_or(BundleError::NeedsPassphrase)?.to_age_identity();
-            (open_age_file(locked, &identity, MAX_CONTENT), BundleError::WrongPassphrase)
-        }
-    };
-    let content = opened.map_err(|err| match err {
-        AgeFileError::OtherKey => other_key,
-        AgeFileError::Damaged => BundleError::Damaged,
-        AgeFileError::TooLong => BundleError::TooLarge,
-    })?;
-    let (version, _) = strip_header(bytes, MAGIC)?;
-    let content = content.strip_prefix(&[version]).ok_or(BundleError::Damaged)?;
-    let opened = if version == legacy::BUNDLE_VERSION {
-        legacy::decode_bundle(content)
-    } else {
-        decode_exact(content)
-    };
-    let is_genuine = |bundle: &OpenedBundle| {
-        bundle.cover == cover && bundle.receipt.as_ref().is_none_or(|it| it.is_valid(workspace))
-    };
-    opened.filter(is_genuine).ok_or(BundleError::Damaged)
 }

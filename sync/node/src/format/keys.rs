@@ -309,26 +309,28 @@ pub(crate) enum AgeFileError {
 
 /// Maximum number of recipients of an age file.
 const MAX_RECIPIENTS: usize = 4096;
+/// Most bytes in the header of an age file. A recipient has two lines with 98 bytes in all. The rest
+/// is room for the first, last and padding lines.
+const MAX_HEADER: u64 = 100 * MAX_RECIPIENTS as u64 + 1024;
 
 /// Returns whether the header of an age file is short enough for [`MAX_RECIPIENTS`]. The library
 /// parses the header again after each line, and tries the key on each recipient.
-fn has_short_header(file: &[u8]) -> bool {
-    // A recipient has two lines with 98 bytes in all. The rest is room for the first, last and
-    // padding lines.
-    let beginning = file.get(..100 * MAX_RECIPIENTS + 1024).unwrap_or(file);
+fn has_short_header(beginning: &[u8]) -> bool {
     beginning
         .split(|it| *it == b'\n')
         .take(2 * MAX_RECIPIENTS + 16)
         .any(|it| it.starts_with(b"--- "))
 }
 
-/// Decrypts an age file whose content has at most `max` bytes.
-pub(crate) fn open_age_file(
-    file: &[u8],
+/// Unlocks the age file that begins at the position of `file`.
+pub(crate) fn open_age_stream<R: std::io::BufRead + std::io::Seek>(
+    mut file: R,
     identity: &dyn age::Identity,
-    max: u64,
-) -> Result<Zeroizing<Vec<u8>>, AgeFileError> {
-    if !has_short_header(file) {
+) -> Result<age::stream::StreamReader<R>, AgeFileError> {
+    let mut beginning = Vec::new();
+    let read = file.by_ref().take(MAX_HEADER).read_to_end(&mut beginning).ok();
+    let back = read.and_then(|it| i64::try_from(it).ok()?.checked_neg());
+    if back.is_none_or(|it| file.seek_relative(it).is_err()) || !has_short_header(&beginning) {
         return Err(AgeFileError::Damaged);
     }
     let refuse = |err: age::DecryptError| {
@@ -341,9 +343,18 @@ pub(crate) fn open_age_file(
         );
         if is_other_key { AgeFileError::OtherKey } else { AgeFileError::Damaged }
     };
-    let reader = age::Decryptor::new_buffered(file)
+    age::Decryptor::new_buffered(file)
         .and_then(|it| it.decrypt(std::iter::once(identity)))
-        .map_err(refuse)?;
+        .map_err(refuse)
+}
+
+/// Decrypts an age file whose content has at most `max` bytes.
+pub(crate) fn open_age_file(
+    file: &[u8],
+    identity: &dyn age::Identity,
+    max: u64,
+) -> Result<Zeroizing<Vec<u8>>, AgeFileError> {
+    let reader = open_age_stream(std::io::Cursor::new(file), identity)?;
     // Secrets fit into this capacity. A vector that grows leaves copies in memory that aren't
     // wiped.
     let mut content = Zeroizing::new(Vec::with_capacity(4096));

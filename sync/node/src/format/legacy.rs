@@ -13,8 +13,8 @@ pub(crate) fn implied_format() -> u8 {
     3
 }
 
-/// Decodes the content of a bundle. It ends with an optional receipt, which lacks its format and an
-/// empty list of counts.
-pub(super) fn decode_bundle<T: DeserializeOwned>(content: &[u8]) -> Option<T> {
+/// Decodes the optional receipt at the end of a bundle. It lacks its format and an empty list of
+/// counts.
+pub(super) fn decode_bundle_end<T: DeserializeOwned>(content: &[u8]) -> Option<T> {
     decode_exact(content).or_else(|| decode_exact(&[content, &[implied_format(), 0]].concat()))
 }

@@ -14,7 +14,7 @@ use muster_model::{content::edit::Edit, rights::refusal::Refusal, snapshot::Work
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
-        bundle::{BundleError, Passphrase},
+        bundle::{BundleError, BundleSource, Passphrase, UnwrittenFile},
         keys::identity::RecoverySecret,
         relay::RelayToken,
     },
@@ -56,7 +56,7 @@ pub enum RestoreSource {
     /// the code.
     ThisDevice(WorkspaceId),
     Bundle {
-        bytes: Vec<u8>,
+        file: BundleSource,
         passphrase: Option<Passphrase>,
     },
     /// A shared folder or a backup, which the restored device goes on using. Or a copy of any
@@ -73,7 +73,7 @@ pub enum RestoreSource {
 impl fmt::Debug for RestoreSource {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Bundle { bytes, .. } => write!(f, "Bundle({} bytes)", bytes.len()),
+            Self::Bundle { .. } => f.write_str("Bundle"),
             Self::ThisDevice(workspace) => write!(f, "ThisDevice({workspace})"),
             Self::DataFolder(path) => write!(f, "DataFolder({})", path.display()),
             Self::Device { address, .. } => write!(f, "Device({address})"),
@@ -120,8 +120,7 @@ pub struct OpenedFile {
 /// A packed bundle.
 #[derive(Debug, Clone, Default)]
 pub struct ExportedFile {
-    /// The content to write to disk.
-    pub bytes: Vec<u8>,
+    pub content: UnwrittenFile,
     /// Number of envelopes that the bundle holds.
     pub envelopes: usize,
     /// Number of attached files in it.
@@ -144,7 +143,7 @@ pub struct ImportedBundle {
 }
 
 /// The answer to a request file.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone)]
 pub struct JoinFile {
     pub workspace: WorkspaceId,
     /// Device that asks to join. Both sides compare its verification words.
@@ -154,7 +153,7 @@ pub struct JoinFile {
     /// Whether answers came with the request.
     pub has_reply: bool,
     /// The bundle that admits the device; `None` while the request waits for a decision.
-    pub bytes: Option<Vec<u8>>,
+    pub bundle: Option<UnwrittenFile>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]

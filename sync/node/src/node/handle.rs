@@ -32,7 +32,7 @@ use super::{
 use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
-        bundle::Passphrase,
+        bundle::{BundleSource, Passphrase},
         direct_sync::{Consent, DirectSync, RelayOperator},
         keys::identity::{RecoverySecret, SignedStatement},
         request_book::{AskedMember, AskedOwner, RequestBook, RequestSettings},
@@ -792,7 +792,7 @@ impl NodeHandle {
     }
 
     /// Packs the attachment of an email to `readers`, which only their devices open. It has the
-    /// whole log without attached files; above 10 MB, only what they aren't known to have.
+    /// whole log without attached files; in an email above 1 MB, only what they aren't known to have.
     pub async fn pack_news(
         &self,
         workspace: WorkspaceId,
@@ -853,12 +853,12 @@ impl NodeHandle {
     /// Invalid records in an intact bundle aren't an error. The summary reports them.
     pub async fn import_bundle(
         &self,
-        bytes: impl Into<Arc<Vec<u8>>>,
+        source: impl Into<BundleSource>,
         passphrase: Option<Passphrase>,
         mode: BundleImportMode,
     ) -> Result<ImportedBundle, CommandError> {
-        let bytes = bytes.into();
-        self.run(move |actor| actor.import_bundle(&bytes, passphrase.as_ref(), mode)).await
+        let source = source.into();
+        self.run(move |actor| actor.import_bundle(&source, passphrase.as_ref(), mode)).await
     }
 }
 

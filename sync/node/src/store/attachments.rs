@@ -82,7 +82,7 @@ fn hashes_length(len: u64) -> Option<usize> {
 }
 
 /// Stores encrypted files in a folder that only its owner can read.
-#[derive(Debug)]
+#[derive(Debug, Clone, Default)]
 pub struct FileStore {
     folder: PathBuf,
 }
@@ -183,6 +183,16 @@ impl FileStore {
         let mut bytes = vec![0; piece_hashes.piece_length(n)];
         file.read_exact(&mut bytes).map_err(read_error)?;
         if piece_hashes.matches_piece(id, n, &bytes) { Ok(bytes) } else { Err(FileError::Damaged) }
+    }
+
+    /// Reads and verifies a complete file in its stored format.
+    pub fn read_stored_file(&self, id: FileId) -> Result<Vec<u8>, FileError> {
+        let piece_hashes = self.piece_hashes(id)?;
+        let mut stored = file_header(&piece_hashes);
+        for n in 0..piece_hashes.piece_count() {
+            stored.extend(self.read_piece(id, &piece_hashes, n)?);
+        }
+        Ok(stored)
     }
 
     /// Stores a complete file, in place of an existing one. Durable on return.

@@ -8,8 +8,10 @@ use std::{
     time::Duration,
 };
 
-use tempfile::{Builder, TempPath};
+use tempfile::{Builder, NamedTempFile, TempPath};
 
+/// Beginning of the name of a file that is being written.
+const HIDDEN: &str = ".muster-";
 /// Pause between attempts to rename, and their number: two seconds in all.
 const RETRY_PAUSE: Duration = Duration::from_millis(50);
 const RETRIES: usize = 40;
@@ -58,7 +60,16 @@ pub fn replace_file(path: &Path, content: &[u8], flush: Flush) -> io::Result<()>
 
 /// Writes `content` into a hidden file beside `path`. That is deleted when it is dropped.
 pub fn write_beside(path: &Path, content: &[u8], flush: Flush) -> io::Result<TempPath> {
-    write_named(Builder::new().prefix(".muster-"), path, content, flush)
+    write_named(Builder::new().prefix(HIDDEN), path, content, flush)
+}
+
+/// Creates a hidden file beside `path`, for its owner only. It is deleted when it is dropped.
+pub fn create_beside(path: &Path) -> io::Result<NamedTempFile> {
+    Builder::new().prefix(HIDDEN).tempfile_in(folder_of(path))
+}
+
+fn folder_of(path: &Path) -> &Path {
+    path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
 /// Like [`write_beside`], with a name that `names` makes.
@@ -68,8 +79,7 @@ pub(crate) fn write_named(
     content: &[u8],
     flush: Flush,
 ) -> io::Result<TempPath> {
-    let folder = path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let mut file = names.tempfile_in(folder)?;
+    let mut file = names.tempfile_in(folder_of(path))?;
     file.as_file_mut().write_all(content)?;
     if flush == Flush::Yes {
         file.as_file().sync_all().or_else(ignore_unsupported)?;
@@ -78,7 +88,7 @@ pub(crate) fn write_named(
 }
 
 /// Gives a written file its final name. `TempPath::persist` wouldn't try again on Windows.
-pub(crate) fn move_into_place(new: TempPath, path: &Path) -> io::Result<()> {
+pub fn move_into_place(new: TempPath, path: &Path) -> io::Result<()> {
     let new = new.keep()?;
     rename(&new, path).inspect_err(|_| drop(fs::remove_file(&new)))
 }

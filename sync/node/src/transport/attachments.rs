@@ -30,7 +30,7 @@ use crate::{
         attachment::{FileError, PieceHashes, open_file, seal_file},
         keys::ContentKey,
     },
-    store::attachments::{FileStore, StoredFiles, parse_stored_file, stored_file_bytes},
+    store::attachments::{FileStore, StoredFiles, parse_stored_file},
     transport::engine::{
         files::{FileAction, FileExchange, FileInput, FileLinkId, FileRequest},
         session::ProtocolViolation,
@@ -308,12 +308,7 @@ impl WorkspaceFiles {
 
     /// Returns a file in its stored format, for a bundle.
     pub fn export_file(&self, id: FileId) -> Result<Vec<u8>, FileError> {
-        let piece_hashes = self.file_store.piece_hashes(id)?;
-        let mut sealed = Vec::new();
-        for n in 0..piece_hashes.piece_count() {
-            sealed.extend(self.file_store.read_piece(id, &piece_hashes, n)?);
-        }
-        Ok(stored_file_bytes(&piece_hashes, &sealed))
+        self.file_store.read_stored_file(id)
     }
 
     /// Imports a file from a bundle. Returns whether it was new.

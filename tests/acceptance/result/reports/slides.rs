@@ -50,7 +50,7 @@ fn slides_have_the_plan_and_their_notes_have_the_sources() {
 
 #[test]
 fn every_relationship_of_a_presentation_leads_to_a_part_with_a_content_type() {
-    let logo = Logo::new(include_bytes!("../../../../assets/board-page.png").to_vec()).ok();
+    let logo = Logo::new(include_bytes!("../../../../assets/board-page.png").to_vec());
     let files =
         presentation(&mut full_review(), &ReportOptions { logo, ..ReportOptions::default() });
     assert!(files["ppt/slides/slide1.xml"].contains("r:embed=\"logo\""));

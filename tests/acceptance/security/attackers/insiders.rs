@@ -22,7 +22,7 @@ use muster_sync::{
     },
     node::{
         clock,
-        command::{BundleImportMode, ExportedFile, ImportedBundle},
+        command::{BundleImportMode, ImportedBundle},
     },
     transport::engine::wire::{ReplicaState, SyncMessage},
 };
@@ -88,8 +88,8 @@ async fn import_bundle(node: &TestNode, bytes: Vec<u8>) -> usize {
 /// Imports all records of `node` on Mallory's device, as if another member had passed them on.
 async fn import_everything(mallory: &mut Mallory, node: &TestNode) {
     let snapshot = node.snapshot();
-    let ExportedFile { bytes, .. } =
-        node.node.export_bundle(snapshot.id, None, None).await.unwrap();
+    let bytes =
+        node.node.export_bundle(snapshot.id, None, None).await.unwrap().content.to_bytes().unwrap();
     if let Ok(opened) = mallory.replica.open_bundle(&bytes, None) {
         mallory.import_records(&opened.records);
     }
@@ -258,8 +258,15 @@ async fn of_two_owners_who_remove_each_other_a_colleague_keeps_to_the_first() {
     // Each removes the other before the devices sync.
     mallory.replica.commit_edit(Edit::Remove(ana_id), Timestamp(1_795_000_000_000)).unwrap();
     scene.ana.edit(Edit::Remove(mallory_id)).await;
-    let ExportedFile { bytes, .. } =
-        scene.ana.node.export_bundle(snapshot.id, None, None).await.unwrap();
+    let bytes = scene
+        .ana
+        .node
+        .export_bundle(snapshot.id, None, None)
+        .await
+        .unwrap()
+        .content
+        .to_bytes()
+        .unwrap();
     import_bundle(&scene.ben, bytes).await;
     let bytes = export_bundle(&mut mallory, &snapshot);
     assert!(import_bundle(&scene.ben, bytes).await > 0, "what Mallory wrote is kept");

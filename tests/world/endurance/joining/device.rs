@@ -77,7 +77,7 @@ impl Device {
     }
 
     pub(super) async fn export(&self) -> Vec<u8> {
-        self.node.export_bundle(self.id(), None, None).await.unwrap().bytes
+        self.node.export_bundle(self.id(), None, None).await.unwrap().content.to_bytes().unwrap()
     }
 
     /// Saves a file, and returns whether `to` could open it.
@@ -127,7 +127,14 @@ impl Device {
         new.node.join(ticket, name, "laptop".to_owned()).await.unwrap();
         let answer =
             self.node.answer_request_file(new.export().await, JoinDecision::Admit).await.unwrap();
-        new.node.import_bundle(answer.bytes.unwrap(), None, BundleImportMode::Apply).await.unwrap();
+        new.node
+            .import_bundle(
+                answer.bundle.unwrap().to_bytes().unwrap(),
+                None,
+                BundleImportMode::Apply,
+            )
+            .await
+            .unwrap();
         new
     }
 }

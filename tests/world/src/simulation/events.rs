@@ -368,6 +368,7 @@ impl Simulation {
             return Err(format!("{sender} left unsent edits out of a bundle"));
         }
         let (file, _summary) = packed.map_err(|it| describe_error(&it))?;
+        let file = file.to_bytes().map_err(|it| format!("{it:?}"))?;
         let device = self.world.device(&receiver).replica.identity().device_id();
         let snapshot = self.world.snapshot(&sender);
         // The devices that the sender knows can open the bundle, and those that it knows as removed

@@ -65,12 +65,12 @@ async fn answer_file(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let decision = if args.yes { JoinDecision::Admit } else { JoinDecision::AsTicketAllows };
-    let JoinFile { workspace, device, name, bytes, has_reply } =
+    let JoinFile { workspace, device, name, bundle, has_reply } =
         session.carry_out(&AnswerRequestFile { bytes, decision }).await?;
     let node_state = session.node_state();
     let workspace =
         &node_state.workspaces.get(&workspace).ok_or(CommandError::NoWorkspace)?.workspace;
-    let Some(bundle) = bytes else {
+    let Some(bundle) = bundle else {
         let item = WaitingItem::of_request(workspace, device);
         out.json(&item)?;
         let headline = item.as_ref().map_or(name, WaitingItem::to_line);
@@ -86,7 +86,7 @@ async fn answer_file(
     let mut file = None;
     if answers.is_none_or(|it| it == ReceivedAnswers::Unread) {
         let path = free_name(args.beside.as_deref().unwrap_or(Path::new(&args.who)));
-        files::write_file(&path, &bundle, false.into())?;
+        session.save_sync_file(&path, &bundle, false.into())?;
         out.line(format!("Send them {}: only their device can open it", path.display()))?;
         file = Some(path.display().to_string());
     }

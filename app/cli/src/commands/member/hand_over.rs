@@ -55,7 +55,7 @@ pub(super) async fn run(
     let printed = recovery_code::print_outcome(&outcome, out);
     if let Some(path) = &args.out {
         let bundle = session.node().export_bundle(workspace.id, None, None).await?;
-        files::write_file(path, &bundle.bytes, Overwrite::Never)?;
+        session.save_sync_file(path, &bundle.content, Overwrite::Never)?;
         out.line(format!("They run `muster restore {}`", output::quote_for_shell(path)))?;
         if bundle.left_out > 0 {
             out.note("Some attached files don't fit into it. Pass on a backup folder instead.")?;

@@ -160,7 +160,7 @@ impl Words<'_> {
         }
         match value {
             SharedValue::Action(_, entry) => {
-                labels::describe_entry(self.workspace, self.framework, entry)
+                labels::EntryLabels::new(self.workspace, self.framework).describe(entry)
             }
             SharedValue::FollowUp(_, value) => {
                 let text = value.as_ref().and_then(|it| self.describe_follow_up(it));

@@ -220,7 +220,7 @@ impl TargetPlan<'_> {
     }
 
     fn describe(&self, entry: &ActionEntry) -> String {
-        labels::describe_entry(self.workspace, self.framework, entry)
+        labels::EntryLabels::new(self.workspace, self.framework).describe(entry)
     }
 
     /// Describes a new value of an existing action in `changes`. Returns whether it is to be set.

@@ -1,6 +1,10 @@
 //! Labels for what facilitators decide: settings, findings and actions.
 
-use std::sync::Arc;
+use std::{
+    cell::OnceCell,
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use muster_base::ids::Name;
 use muster_model::{
@@ -10,7 +14,7 @@ use muster_model::{
         },
         finding::{FindingField, FindingState},
     },
-    snapshot::{Review, Workspace},
+    snapshot::{Review, Workspace, findings::ListedFinding},
 };
 use muster_scoring::{
     answer::{
@@ -128,56 +132,82 @@ pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
     }
 }
 
-/// Returns the value of a field of an action as text; “nothing” if it is empty.
-pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &ActionEntry) -> String {
-    let text = match entry {
-        ActionEntry::Title(words) | ActionEntry::Description(words) => {
-            Some(words.clone()).filter(|it| !it.is_empty())
-        }
-        ActionEntry::Origin(origin) => origin.as_ref().map(|it| describe_origin(framework, it)),
-        ActionEntry::Review(review) => review.map(|id| {
-            let found = workspace.reviews.get(&id);
-            found.map_or_else(|| id.short(), |it| it.title.clone())
-        }),
-        ActionEntry::Node(node) => node.as_ref().map(|it| node_title(framework, it)),
-        ActionEntry::Owner(owner) => owner.as_ref().map(|it| action_owner(workspace, it)),
-        ActionEntry::Finding(finding) => {
-            finding.as_ref().map(|it| describe_addressed(workspace, framework, it))
-        }
-        ActionEntry::Cost(it) => it.as_ref().map(money::format_money),
-        ActionEntry::Routine(routine) => routine.as_ref().map(|it| rhythm(it.months)),
-        ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
-            it.map(format_day)
-        }
-        ActionEntry::Status(it) => Some(match it.closed_on() {
-            Some(closed) => tr!("labels-status-on", status = status(*it), day = format_day(closed)),
-            None => status(*it).to_owned(),
-        }),
-        ActionEntry::Removed => Some(tr!("labels-taken-back").to_owned()),
-    };
-    text.unwrap_or_else(|| tr!("labels-nothing").to_owned())
+/// Describes the fields of actions. It lists the findings once, however many actions name one.
+#[derive(Debug)]
+pub struct EntryLabels<'a> {
+    workspace: &'a Workspace,
+    framework: &'a Framework,
+    findings: OnceCell<BTreeMap<Name, ListedFinding>>,
 }
 
-/// Names the finding that an action addresses by its number, with the level that the action aims
-/// at.
-fn describe_addressed(
-    workspace: &Workspace,
-    framework: &Framework,
-    link: &AddressedFinding,
-) -> String {
-    let is_listed = |review: &&Arc<Review>| {
-        workspace.framework_of(review).is_some_and(|it| it.hash() == framework.hash())
-    };
-    let find = |it: &Arc<Review>| workspace.findings(it).get(&link.id).cloned();
-    let Some(finding) = workspace.reviews_in_order().filter(is_listed).rev().find_map(find) else {
-        return tr!("labels-taken-back").to_owned();
-    };
-    match finding.questions.first().and_then(|it| framework.node(it)).zip(link.aim.clone()) {
-        Some((question, aim)) => {
-            let level = describe_statement(framework, question, &AnswerValue::Option(aim));
-            tr!("plan-finding-aim", n = finding.number, level = level)
+impl<'a> EntryLabels<'a> {
+    pub fn new(workspace: &'a Workspace, framework: &'a Framework) -> Self {
+        Self { workspace, framework, findings: OnceCell::new() }
+    }
+
+    /// Returns the value of a field as text; “nothing” if it is empty.
+    pub fn describe(&self, entry: &ActionEntry) -> String {
+        let Self { workspace, framework, .. } = *self;
+        let text = match entry {
+            ActionEntry::Title(words) | ActionEntry::Description(words) => {
+                Some(words.clone()).filter(|it| !it.is_empty())
+            }
+            ActionEntry::Origin(origin) => origin.as_ref().map(|it| describe_origin(framework, it)),
+            ActionEntry::Review(review) => review.map(|id| {
+                let found = workspace.reviews.get(&id);
+                found.map_or_else(|| id.short(), |it| it.title.clone())
+            }),
+            ActionEntry::Node(node) => node.as_ref().map(|it| node_title(framework, it)),
+            ActionEntry::Owner(owner) => owner.as_ref().map(|it| action_owner(workspace, it)),
+            ActionEntry::Finding(finding) => finding.as_ref().map(|it| self.describe_addressed(it)),
+            ActionEntry::Cost(it) => it.as_ref().map(money::format_money),
+            ActionEntry::Routine(routine) => routine.as_ref().map(|it| rhythm(it.months)),
+            ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
+                it.map(format_day)
+            }
+            ActionEntry::Status(it) => Some(match it.closed_on() {
+                Some(closed) => {
+                    tr!("labels-status-on", status = status(*it), day = format_day(closed))
+                }
+                None => status(*it).to_owned(),
+            }),
+            ActionEntry::Removed => Some(tr!("labels-taken-back").to_owned()),
+        };
+        text.unwrap_or_else(|| tr!("labels-nothing").to_owned())
+    }
+
+    /// Returns the findings of all series with this framework. Of two with one id, the later counts.
+    fn list_findings(&self) -> BTreeMap<Name, ListedFinding> {
+        let Self { workspace, framework, .. } = *self;
+        let has_framework = |review: &&Arc<Review>| {
+            workspace.framework_of(review).is_some_and(|it| it.hash() == framework.hash())
+        };
+        let mut series = BTreeSet::new();
+        let mut findings = BTreeMap::new();
+        for review in workspace.reviews_in_order().filter(has_framework).rev() {
+            if series.insert(workspace.planned_in(review)) {
+                for finding in workspace.findings(review).findings {
+                    findings.entry(finding.id.clone()).or_insert(finding);
+                }
+            }
         }
-        None => finding.number.to_string(),
+        findings
+    }
+
+    /// Names the finding that an action addresses by its number, with the level that the action aims
+    /// at.
+    fn describe_addressed(&self, link: &AddressedFinding) -> String {
+        let Some(finding) = self.findings.get_or_init(|| self.list_findings()).get(&link.id) else {
+            return tr!("labels-taken-back").to_owned();
+        };
+        match finding.questions.first().and_then(|it| self.framework.node(it)).zip(link.aim.clone())
+        {
+            Some((question, aim)) => {
+                let level = describe_statement(self.framework, question, &AnswerValue::Option(aim));
+                tr!("plan-finding-aim", n = finding.number, level = level)
+            }
+            None => finding.number.to_string(),
+        }
     }
 }
 

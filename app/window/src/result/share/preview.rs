@@ -1,13 +1,13 @@
 //! The chosen file as pictures, a page or slide at a time.
 
-use std::fmt;
+use std::{fmt, sync::Arc};
 
 use egui::{
-    Color32, ColorImage, Context, Image, Role, ScrollArea, Sense, TextureHandle, TextureOptions,
-    Ui, WidgetInfo, vec2,
+    Align2, Color32, ColorImage, Context, Image, Role, ScrollArea, Sense, TextStyle, TextureHandle,
+    TextureOptions, Ui, WidgetInfo, vec2,
 };
 use muster_core::text::i18n::tr;
-use muster_report::{ReportFormat, ReportKind, profile::ProfileFile};
+use muster_report::{ReportFormat, ReportKind, preview::ReportPreview, profile::ProfileFile};
 
 use super::data::{ReportForm, ReportInput};
 use crate::{
@@ -38,7 +38,8 @@ struct Picture {
     texture: TextureHandle,
     /// The text of the page, for screen readers.
     text: String,
-    pages: usize,
+    /// The document that has the page.
+    layout: Arc<ReportPreview>,
 }
 
 impl fmt::Debug for Picture {
@@ -98,7 +99,7 @@ impl PagePreview {
             Ok(picture) => picture,
             Err(reason) => return drop(text::muted(ui, reason)),
         };
-        let pages = picture.map_or(1, |it| it.pages);
+        let pages = picture.map_or(1, |it| it.layout.count_pages());
         if form.kind != ReportKind::Page || pages > 1 {
             draw_pager(ui, &mut self.index, pages);
         }
@@ -116,6 +117,16 @@ impl PagePreview {
         ui.painter().rect_filled(sheet, 0.0, Color32::WHITE);
         if let Some(it) = picture {
             Image::new(&it.texture).paint_at(ui, sheet);
+        } else {
+            let (words, font) =
+                (tr!("report-preview-waiting"), TextStyle::Body.resolve(ui.style()));
+            ui.painter().text(
+                sheet.center(),
+                Align2::CENTER_CENTER,
+                words,
+                font,
+                Color32::DARK_GRAY,
+            );
         }
         let name = picture.map_or(tr!("report-preview-waiting"), |it| &it.text);
         response.widget_info(|| WidgetInfo::labeled(Role::Image, true, name));
@@ -135,7 +146,16 @@ impl PagePreview {
         let input = input.clone();
         let own_ctx = ctx.clone();
         let key = (input.clone(), form.clone(), index);
-        self.picture.update(ctx, key, move || draw_page(&own_ctx, input, &form, index));
+        let same = self
+            .picture
+            .latest()
+            .filter(|((drawn, drawn_form, _), _)| (drawn, drawn_form) == (&input, &form));
+        let known = same.and_then(|(_, it)| Some(Arc::clone(&it.as_ref().as_ref().ok()?.layout)));
+        self.picture.update(ctx, key, move || {
+            let typeset = || input.into_case(&form).lay_out().map(Arc::new);
+            let layout = known.map_or_else(typeset, Ok).map_err(|err| case_advice(err).headline)?;
+            draw_page(&own_ctx, layout, index)
+        });
     }
 }
 
@@ -156,22 +176,12 @@ fn draw_pager(ui: &mut Ui, index: &mut usize, pages: usize) {
     });
 }
 
-fn draw_page(
-    ctx: &Context,
-    input: ReportInput,
-    form: &ReportForm,
-    index: usize,
-) -> Result<Picture, String> {
-    let (page, text) =
-        input.into_case(form).draw_preview(index).map_err(|err| case_advice(err).headline)?;
+fn draw_page(ctx: &Context, layout: Arc<ReportPreview>, index: usize) -> Result<Picture, String> {
+    let (page, text) = layout.draw_page(index).map_err(|err| err.advice().headline)?;
     let image = ColorImage::from_rgba_premultiplied(
         [page.width as usize, page.height as usize],
         &page.pixels,
     );
     // Not translated: the name of a texture.
-    Ok(Picture {
-        texture: ctx.load_texture("page", image, TextureOptions::LINEAR),
-        text,
-        pages: page.pages,
-    })
+    Ok(Picture { texture: ctx.load_texture("page", image, TextureOptions::LINEAR), text, layout })
 }

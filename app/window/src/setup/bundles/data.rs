@@ -2,9 +2,10 @@
 
 use muster_core::text::{advice, i18n::tr, labels};
 use muster_sync::{
-    format::bundle::{BundleCover, MAX_BUNDLE},
+    format::bundle::{BundleCover, BundleSource, MAX_BUNDLE, RequestFile},
     replica::BundleSummary,
 };
+use muster_system::input_files;
 
 use crate::files::{self, describe_failure};
 
@@ -13,25 +14,20 @@ use crate::files::{self, describe_failure};
 pub struct LockedBundle {
     /// Name of the file.
     pub name: String,
-    pub bytes: Vec<u8>,
+    pub file: BundleSource,
     /// Unencrypted header.
     pub cover: BundleCover,
 }
 
-/// Checks whether a file that begins with `first_bytes` is a bundle.
-pub fn check_start(first_bytes: &[u8]) -> Result<(), String> {
-    if muster_sync::format::bundle::RequestFile::is_request(first_bytes) {
+/// Opens the bundle at `path`. A file of another kind is refused after its first bytes.
+pub fn read_bundle_file(path: &std::path::Path) -> Result<LockedBundle, String> {
+    let opened = input_files::open_file(path).and_then(BundleSource::open);
+    let (file, start) = opened.map_err(|err| files::not_read(path, MAX_BUNDLE, &err))?;
+    if RequestFile::is_request(&start) {
         return Err(tr!("bundles-is-request").to_owned());
     }
-    BundleCover::check_start(first_bytes).map_err(|err| describe_failure(&advice::on_bundle(&err)))
-}
-
-/// Reads the bundle at `path`. A file of another kind is refused after its first bytes.
-pub fn read_bundle_file(path: &std::path::Path) -> Result<LockedBundle, String> {
-    let file = files::read_checked(path, MAX_BUNDLE, check_start)?;
-    let (cover, _locked) = BundleCover::parse_cover(&file.bytes)
-        .map_err(|err| describe_failure(&advice::on_bundle(&err)))?;
-    Ok(LockedBundle { name: file.name, bytes: file.bytes, cover })
+    let cover = file.cover().map_err(|err| describe_failure(&advice::on_bundle(&err)))?;
+    Ok(LockedBundle { name: files::name_of(path), file, cover })
 }
 
 /// Returns the changes in a bundle on one line: answers, people, reviews, decisions and conflicts.

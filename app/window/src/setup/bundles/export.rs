@@ -10,12 +10,17 @@ use muster_core::{
     use_case::node_calls::NoteBundleSaved,
 };
 use muster_sync::node::command::ExportedFile;
-use muster_system::output_files;
+use muster_system::{output_files, progress::WorkProgress};
 
-use super::BundleStage;
+use super::{BundleStage, DIALOG_WIDTH};
 use crate::{
-    bridge::requests::ExportBundle, command::Effect, files, page::PageContext, setup::PageState,
-    task::Task, widgets::dialog,
+    bridge::requests::ExportBundle,
+    command::Effect,
+    files,
+    page::PageContext,
+    setup::PageState,
+    task::Task,
+    widgets::{dialog, feedback},
 };
 
 /// The workspace and the readers of a bundle that the node packs.
@@ -35,6 +40,7 @@ pub(super) struct PackedFile {
     purpose: PackedPurpose,
     file: ExportedFile,
     saving: Task<PathBuf, String>,
+    progress: WorkProgress,
 }
 
 /// Packs the changes of the shown workspace that `recipient` lacks, or else all, and asks where to
@@ -85,7 +91,7 @@ pub(super) fn draw_packing(
     purpose: PackedPurpose,
     mut task: Task<ExportedFile>,
 ) -> BundleStage {
-    let mut file = match task.take() {
+    let file = match task.take() {
         Some(Ok(file)) => file,
         Some(Err(advice)) => return BundleStage::Failed(advice),
         None => {
@@ -93,8 +99,10 @@ pub(super) fn draw_packing(
             return BundleStage::Packing(purpose, task);
         }
     };
-    let saving = files::save_bytes(ui.ctx(), &purpose.file_name, std::mem::take(&mut file.bytes));
-    BundleStage::Saving(PackedFile { purpose, file, saving })
+    let progress = WorkProgress::default();
+    let saving =
+        files::save_sync_file(ui.ctx(), &purpose.file_name, file.content.clone(), progress.clone());
+    BundleStage::Saving(PackedFile { purpose, file, saving, progress })
 }
 
 /// Tells the user, and the node, that the file is saved at `path`.
@@ -113,12 +121,22 @@ fn finish_saving(cx: &mut PageContext<'_, PageState>, packed: PackedFile, path: 
     cx.push_effect(Effect::ShowSavedFile(path, headline, sentence));
 }
 
-pub(super) fn poll_saving(
+pub(super) fn draw_saving(
+    ui: &mut Ui,
     cx: &mut PageContext<'_, PageState>,
     mut packed: PackedFile,
 ) -> BundleStage {
     match packed.saving.take() {
-        None if packed.saving.is_running() => return BundleStage::Saving(packed),
+        None if packed.saving.is_running() => {
+            // Until the user has chosen a path, nothing is counted.
+            if packed.progress.percent().is_some() {
+                dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
+                    feedback::cancellable(ui, tr!("bundles-being-saved"), &packed.progress);
+                    None::<()>
+                });
+            }
+            return BundleStage::Saving(packed);
+        }
         None => {}
         Some(Ok(path)) => finish_saving(cx, packed, path),
         Some(Err(why)) => cx.show_failure(Advice::new(why, tr!("bundles-another-place"))),

@@ -99,10 +99,10 @@ pub(super) fn poll_opening(
 
 fn begin_import(cx: &mut PageContext<'_, PageState>, incoming: IncomingBundle) -> BundleStage {
     let passphrase = incoming.passphrase();
-    let bytes = incoming.bundle.bytes.clone();
+    let file = incoming.bundle.file.clone();
     BundleStage::Importing(
         incoming,
-        cx.start(ImportBundle { bytes: bytes.into(), passphrase, mode: BundleImportMode::Apply }),
+        cx.start(ImportBundle { file, passphrase, mode: BundleImportMode::Apply }),
     )
 }
 

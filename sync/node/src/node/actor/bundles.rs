@@ -2,7 +2,10 @@
 
 use super::NodeActor;
 use crate::{
-    format::bundle::{BundleCover, BundleError, Passphrase},
+    format::{
+        attachment::FileError,
+        bundle::{BundleError, BundleSource, Passphrase},
+    },
     node::command::{BundleImportMode, CommandError, ImportedBundle},
     replica::{BundleSender, Replica},
 };
@@ -12,16 +15,16 @@ impl NodeActor {
     /// admits it.
     pub(in crate::node) fn import_bundle(
         &mut self,
-        bytes: &[u8],
+        source: &BundleSource,
         passphrase: Option<&Passphrase>,
         mode: BundleImportMode,
     ) -> Result<ImportedBundle, CommandError> {
-        let (BundleCover { workspace, .. }, _locked) = BundleCover::parse_cover(bytes)?;
+        let workspace = source.cover()?.workspace;
         let open = self.open_workspace(workspace)?;
-        let opened = match open.replica.open_bundle(bytes, passphrase) {
+        let (opened, files) = match open.replica.open_bundle_at(source, passphrase) {
             // A removed device can't decrypt the bundle, but a separate notice in it tells the
             // device of its removal.
-            Err(BundleError::NotForUs) if open.note_removal(bytes) => {
+            Err(BundleError::NotForUs) if open.note_removal(&source.read_notice()?) => {
                 return Err(BundleError::DeviceRemoved.into());
             }
             opened => opened?,
@@ -38,7 +41,9 @@ impl NodeActor {
         let summary = match mode {
             BundleImportMode::DryRun => {
                 let mut summary = open.replica.preview_import(&opened.records)?;
-                open.files.preview_import(&opened.files, &mut summary);
+                for file in files {
+                    open.files.preview_import(&[file.map_err(FileError::from)?], &mut summary);
+                }
                 summary.sender = opened.receipt.and_then(|it| open.bundle_sender(&it));
                 summary
             }
@@ -48,7 +53,9 @@ impl NodeActor {
                 // The imported answers are processed first: whether one refers to a file decides
                 // which quota applies to it.
                 open.process_changes();
-                open.files.import_files(&opened.files, &mut summary)?;
+                for file in files {
+                    open.files.import_files(&[file.map_err(FileError::from)?], &mut summary)?;
+                }
                 if let Some(receipt) = &opened.receipt {
                     summary.sender = open.bundle_sender(receipt);
                     let has_more = open.has_gap(receipt, &summary);

@@ -90,7 +90,7 @@ impl NodeActor {
         let (request, answer) = open.receive_request(&file)?;
         let device = request.card.device;
         let name = open.replica.requester_name(&request);
-        let bytes = match (answer, decision) {
+        let bundle = match (answer, decision) {
             (JoinAnswer::Refused(reason), _) => return Err(CommandError::Request(reason)),
             (JoinAnswer::Waiting { .. }, JoinDecision::AsTicketAllows) => None,
             (JoinAnswer::Waiting { .. }, JoinDecision::Admit) => {
@@ -103,7 +103,7 @@ impl NodeActor {
             workspace: file.workspace,
             device,
             name,
-            bytes,
+            bundle,
             has_reply: file.reply.is_some(),
         })
     }

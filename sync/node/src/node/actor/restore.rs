@@ -22,7 +22,7 @@ use crate::{
     format::{
         address::{DeviceAddress, NetworkMode},
         attachment::FileError,
-        bundle::{self, BundleCover, BundleError, BundleKeys, Passphrase},
+        bundle::{BundleCover, BundleError, BundleKeys, BundleSource, Passphrase},
         envelope::{SealedEnvelope, VerifiedEnvelope, draft::is_draft, is_control_record},
         join_request::JoinRequest,
         keys::identity::{Identity, RecoverySecret},
@@ -52,7 +52,7 @@ struct WorkspaceCopy {
     genesis: VerifiedEnvelope,
     /// All records, those of the control history first.
     records: Vec<Vec<u8>>,
-    /// Attached files in their stored format. Those of a folder are read one at a time.
+    /// Attached files in their stored format. They are read one at a time.
     files: Box<dyn Iterator<Item = Result<Vec<u8>, FileError>>>,
     /// Number of unsent edits in a data folder whose key file doesn't open. They can't be restored.
     locked_edits: usize,
@@ -78,17 +78,17 @@ impl WorkspaceCopy {
     }
 
     fn of_bundle(
-        bytes: &[u8],
+        file: &BundleSource,
         passphrase: Option<&Passphrase>,
         code: &RecoverySecret,
     ) -> Result<Self, CommandError> {
-        let (BundleCover { workspace, .. }, _locked) = BundleCover::parse_cover(bytes)?;
+        let workspace = file.cover()?.workspace;
         let keys = BundleKeys { identity: &code.identity(), passphrase };
-        let opened = match bundle::open_bundle(bytes, workspace, keys) {
+        let (opened, files) = match file.decrypt(workspace, keys) {
             Err(BundleError::NotForUs) => return Err(RestoreError::WrongCode.into()),
             opened => opened?,
         };
-        let files = Box::new(opened.files.into_iter().map(Ok));
+        let files = Box::new(files.map(|it| Ok(it?)));
         Ok(Self { files, ..Self::new(workspace, code, opened.records)? })
     }
 
@@ -147,8 +147,8 @@ impl NodeActor {
                 self.publish_state();
                 return send_reply(reply_sender, reply.map(|()| *workspace));
             }
-            RestoreSource::Bundle { bytes, passphrase } => {
-                WorkspaceCopy::of_bundle(bytes, passphrase.as_ref(), &request.code)
+            RestoreSource::Bundle { file, passphrase } => {
+                WorkspaceCopy::of_bundle(file, passphrase.as_ref(), &request.code)
             }
             RestoreSource::DataFolder(path) => WorkspaceCopy::of_folder(path, &request.code),
             RestoreSource::Device { address, relay_token } => {

@@ -5,7 +5,10 @@ use muster_model::rights::refusal::Refusal;
 
 use super::OpenWorkspace;
 use crate::{
-    format::{bundle::Passphrase, receipt::Receipt},
+    format::{
+        bundle::{Passphrase, UnwrittenFile},
+        receipt::Receipt,
+    },
     node::{
         clock,
         command::{CommandError, ExportedFile},
@@ -34,13 +37,12 @@ impl OpenWorkspace {
         let reader = recipient.and_then(|it| self.workspace.members.get(&it));
         let packed = self.files.pack_files(reader, known.as_ref());
         let bundle = self.replica.pack_bundle(known.as_ref(), passphrase, clock::now(), &packed)?;
-        let (bytes, envelopes) = bundle;
-
+        let (content, envelopes) = bundle;
         let files = packed.files.len();
         let left_out = packed.left_out;
         let is_partial = known.is_some();
         let submissions = self.submissions_in_bundle(recipient);
-        Ok(ExportedFile { bytes, envelopes, files, left_out, is_partial, submissions })
+        Ok(ExportedFile { content, envelopes, files, left_out, is_partial, submissions })
     }
 
     /// Packs the log and the files that a newly admitted device can open. Files that don't fit come
@@ -48,14 +50,12 @@ impl OpenWorkspace {
     pub(in crate::node) fn pack_for_device(
         &mut self,
         device: &DeviceId,
-    ) -> Result<Vec<u8>, CommandError> {
+    ) -> Result<UnwrittenFile, CommandError> {
         self.write_due_operations()?;
         let control = self.replica.control();
         let reader = control.member_id_of(device).and_then(|it| control.members.get(&it));
-        let files = self.files.pack_files(reader, None).files;
-        let bundle = self.replica.pack_for_device(device, clock::now(), &files)?;
-
-        Ok(bundle)
+        let files = self.files.pack_files(reader, None);
+        Ok(self.replica.pack_for_device(device, clock::now(), &files)?)
     }
 
     /// Writes pending automatic operations, such as keys for other members, so that a bundle

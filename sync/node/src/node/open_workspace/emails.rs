@@ -26,7 +26,10 @@ use crate::{
     },
 };
 
-/// Size from which an email leaves out what its reader has, and further evidence, in bytes.
+/// Size of a log from which an email leaves out what its readers have, in bytes. Encoded for an
+/// email, that is 1 MB.
+const MAX_WHOLE_LOG: usize = 700_000;
+/// Size from which an email leaves out further evidence, in bytes.
 const MAX_EMAIL: usize = 10_000_000;
 /// Name of the local value with the addresses.
 const EMAIL_ADDRESSES: &str = "email addresses";
@@ -88,12 +91,15 @@ impl OpenWorkspace {
         Ok(EmailFile { bytes, left_out, submissions: self.submissions_in_bundle(None) })
     }
 
+    /// Returns a short log completely, and otherwise what any device of `readers` lacks by its last
+    /// report.
     fn records_for(&mut self, readers: &[MemberId]) -> Result<Vec<Vec<u8>>, CommandError> {
-        let known: Vec<_> = readers
-            .iter()
-            .map(|it| self.holdings_for_reply(*it).cloned().unwrap_or_default())
-            .collect();
-        Ok(self.replica.records_within(MAX_EMAIL, &known)?)
+        let members = readers.iter().filter_map(|it| self.workspace.members.get(it));
+        let devices = members.flat_map(Member::own_devices).map(|it| it.device);
+        let others = devices.filter(|it| *it != self.workspace.device);
+        let known: Vec<_> =
+            others.map(|it| self.fullest_holdings(it).cloned().unwrap_or_default()).collect();
+        Ok(self.replica.records_within(MAX_WHOLE_LOG, &known)?)
     }
 
     /// Returns those of the user's files in `review` that fit into `room` bytes, small ones first,

@@ -358,7 +358,7 @@ impl OpenWorkspace {
                 continue;
             }
             let bytes = match stamp.submission {
-                Some(_) => self.pack_reply()?.bytes,
+                Some(_) => self.pack_reply()?.content.to_bytes()?,
                 None => self.replica.pack_request()?.encode(),
             };
             let path = folder::request_path(&bytes);

@@ -139,11 +139,16 @@ impl OpenWorkspace {
     pub(super) fn holdings_for_reply(&self, member: MemberId) -> Option<&Holdings> {
         let peers = self.synced.sync.peers.iter().filter(|(_, it)| it.member == member);
         let (device, _) = peers.max_by_key(|(_, it)| it.last_seen)?;
+        self.fullest_holdings(*device)
+    }
+
+    /// Returns the report of `device` by which it lacks least.
+    pub(super) fn fullest_holdings(&self, device: DeviceId) -> Option<&Holdings> {
         let count_missing = |it: &&Holdings| {
             let files = self.files.local_files().keys().filter(|id| it.lacks_file(id));
             (files.count(), it.missing_envelopes(self.replica.index()).len())
         };
-        self.holdings_of(*device).min_by_key(count_missing)
+        self.holdings_of(device).min_by_key(count_missing)
     }
 
     /// Returns whether `device` has reported the attached file `id`.

@@ -143,7 +143,7 @@ impl OpenWorkspace {
         let (review, submission) = self.replica.provisional_submission().unzip();
         let (files, left_out) = review.map_or_default(|it| self.pack_own_files(it, MAX_ATTACHED));
         Ok(ExportedFile {
-            bytes: self.replica.pack_reply(&files, clock::now())?,
+            content: self.replica.pack_reply(&files, clock::now())?.into(),
             envelopes: submission.map_or(0, |_| super::to_usize(self.replica.own_envelopes())),
             files: files.len(),
             left_out: left_out.len(),

@@ -39,7 +39,7 @@ fn a_bundle_transfers_the_same_records_as_a_connection() {
 
     let (file, packed) =
         ana.pack_bundle(Some(&ben.holdings()), None, NOW, &PackedFiles::default()).unwrap();
-    let opened = ben.open_bundle(&file, None).unwrap();
+    let opened = ben.open_bundle(&file.to_bytes().unwrap(), None).unwrap();
     assert_eq!(opened.records.len(), packed);
 
     let before = ben.snapshot();
@@ -78,9 +78,18 @@ fn bundles_in_both_directions_make_both_replicas_equal() {
     answer_all(&mut ana, review, 1);
     answer_all(&mut ben, review, 3);
 
-    let out = ana.pack_bundle(Some(&ben.holdings()), None, NOW, &PackedFiles::default()).unwrap().0;
-    let back =
-        ben.pack_bundle(Some(&ana.holdings()), None, NOW, &PackedFiles::default()).unwrap().0;
+    let out = ana
+        .pack_bundle(Some(&ben.holdings()), None, NOW, &PackedFiles::default())
+        .unwrap()
+        .0
+        .to_bytes()
+        .unwrap();
+    let back = ben
+        .pack_bundle(Some(&ana.holdings()), None, NOW, &PackedFiles::default())
+        .unwrap()
+        .0
+        .to_bytes()
+        .unwrap();
     for (to, file) in [(&mut ben, out), (&mut ana, back)] {
         let opened = to.open_bundle(&file, None).unwrap();
         let summary = to.import_records(&opened.records).unwrap();
@@ -95,7 +104,8 @@ fn bundles_in_both_directions_make_both_replicas_equal() {
 #[test]
 fn a_bundle_is_for_members_of_its_workspace_only() {
     let mut ana = new_workspace();
-    let (file, _) = ana.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap();
+    let file =
+        ana.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap().0.to_bytes().unwrap();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     assert!(ben.open_bundle(&file, None).is_ok(), "he got the key when he joined");
     let keys = bundle::BundleKeys { identity: &Identity::from_seed([8; 32]), passphrase: None };
@@ -117,7 +127,12 @@ fn a_bundle_is_for_members_of_its_workspace_only() {
 fn a_passphrase_opens_a_bundle_for_later_members() {
     let mut ana = new_workspace();
     let passphrase = Passphrase::new("paper boat seven lamps");
-    let (file, _) = ana.pack_bundle(None, Some(&passphrase), NOW, &PackedFiles::default()).unwrap();
+    let file = ana
+        .pack_bundle(None, Some(&passphrase), NOW, &PackedFiles::default())
+        .unwrap()
+        .0
+        .to_bytes()
+        .unwrap();
     let ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     assert_eq!(ben.open_bundle(&file, None), Err(BundleError::NeedsPassphrase));
     assert!(ben.open_bundle(&file, Some(&passphrase)).is_ok());
@@ -146,10 +161,12 @@ fn only_a_removal_that_an_owner_signed_is_reported_by_a_bundle() {
     let forged = bundle::pack_bundle(ana.workspace(), NOW, &lock, content, &notice).unwrap();
     assert_eq!(ben.removal_proof(&forged), None);
 
-    let (before, _) = ana.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap();
+    let before =
+        ana.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap().0.to_bytes().unwrap();
     assert_eq!(ben.removal_proof(&before), None);
     ana.commit_edit(Edit::RevokeDevice(device), NOW).unwrap();
-    let (after, _) = ana.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap();
+    let after =
+        ana.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap().0.to_bytes().unwrap();
     assert_eq!(ben.open_bundle(&after, None), Err(BundleError::NotForUs));
     assert_eq!(ben.removal_proof(&after), Some(ana.identity().device_card("laptop").endpoint));
 }

@@ -51,7 +51,8 @@ fn the_answer_to_a_request_file_admits_only_the_device_that_asked() {
         assert_eq!(ana.snapshot().members.len(), 2, "a replayed request admits nobody else");
     }
     let device = ben.device_id();
-    let answer = ana.pack_for_device(&device, NOW, &[]).unwrap();
+    let answer =
+        ana.pack_for_device(&device, NOW, &PackedFiles::default()).unwrap().to_bytes().unwrap();
     assert_eq!(open_bundle_as(&answer, ticket.workspace, &eve), Err(BundleError::NotForUs));
 
     let records = open_bundle_as(&answer, ticket.workspace, &ben).unwrap();
@@ -123,7 +124,12 @@ fn a_bundle_without_an_admission_admits_no_device() {
     let before = all_records(&mut ana);
     let known = ana.holdings();
     answer_request_file(&mut ana, &request_file(&ticket, &ben, "Ben"), NOW).unwrap().unwrap();
-    let (later, _) = ana.pack_bundle(Some(&known), None, NOW, &PackedFiles::default()).unwrap();
+    let later = ana
+        .pack_bundle(Some(&known), None, NOW, &PackedFiles::default())
+        .unwrap()
+        .0
+        .to_bytes()
+        .unwrap();
     for records in [before, open_bundle_as(&later, ticket.workspace, &ben).unwrap()] {
         let admission = Replica::preview_admission(ticket.workspace, &ben, &records).unwrap();
         assert!(admission.is_none());

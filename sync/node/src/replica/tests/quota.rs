@@ -84,7 +84,8 @@ fn the_control_history_admits_a_device_before_any_answer_has_arrived() {
 #[test]
 fn a_new_member_takes_a_bundle_that_is_larger_than_the_quota_of_unknown_devices() {
     let (mut ana, mut cleo) = admitted_late();
-    let (bundle, _) = ana.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap();
+    let bundle =
+        ana.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap().0.to_bytes().unwrap();
     // A large bundle is imported in parts.
     for part in cleo.open_bundle(&bundle, None).unwrap().records.chunks(3) {
         assert_eq!(cleo.import_records(part).unwrap().refused, []);

@@ -273,7 +273,8 @@ fn a_bundle_rescues_unsent_edits_from_a_log_that_can_not_be_written() {
     answer(&mut open_at(&log, &mut ben), review, 1);
     let store = Box::new(SqliteStore::open_read_only(&log).unwrap());
     let mut ben = Replica::open(ben.workspace(), ben.identity().clone(), store).unwrap();
-    let (bundle, _) = ben.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap();
+    let bundle =
+        ben.pack_bundle(None, None, NOW, &PackedFiles::default()).unwrap().0.to_bytes().unwrap();
     ana.import_records(&ana.open_bundle(&bundle, None).unwrap().records).unwrap();
     assert_eq!(count_answers(&mut ana, review), 1);
 }

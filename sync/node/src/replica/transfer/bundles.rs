@@ -1,6 +1,6 @@
 //! Export and import of bundles.
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::{collections::BTreeSet, io, sync::Arc};
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, WorkspaceId},
@@ -14,8 +14,8 @@ use muster_model::{
 use crate::{
     format::{
         bundle::{
-            self, BundleContent, BundleCover, BundleError, BundleKeys, BundleLock, OpenedBundle,
-            Passphrase,
+            self, AttachedFiles, BundleContent, BundleCover, BundleError, BundleKeys, BundleLock,
+            BundleSource, BundleWriter, OpenedBundle, Passphrase, UnwrittenFile,
         },
         crypto_provider::SystemCrypto,
         envelope::{SealedEnvelope, VerifiedEnvelope},
@@ -23,18 +23,47 @@ use crate::{
         receipt::{Holdings, Receipt},
     },
     replica::{Audience, Replica, TransferError, receive::sides::APPLIED_HEADS},
-    store::{EnvelopeStore as _, SqliteStore, StoreError, attachments::parse_stored_file},
+    store::{EnvelopeStore as _, SqliteStore, StoreError, attachments::FileStore},
 };
 
-/// Attached files for a bundle.
+/// Attached files for a bundle. They are read when it is written.
 #[derive(Debug, Default)]
 pub struct PackedFiles {
-    /// Each file in its stored format, still encrypted.
-    pub files: Vec<Vec<u8>>,
+    pub store: FileStore,
+    pub files: Vec<FileId>,
+    /// Their bytes together.
+    pub size: u64,
     /// Number of files that didn't fit or could not be read.
     pub left_out: usize,
     /// All files on this device, for the receipt.
     pub here: Vec<FileId>,
+}
+
+impl PackedFiles {
+    /// Returns the bundle of these files with `records` and `receipt`.
+    fn to_bundle(
+        &self,
+        writer: BundleWriter,
+        records: Vec<Vec<u8>>,
+        receipt: Receipt,
+    ) -> UnwrittenFile {
+        let store = self.store.clone();
+        let ids = self.files.clone();
+        UnwrittenFile::new(size_of_records(&records).saturating_add(self.size), move |out| {
+            let files = ids.iter().map(|id| store.read_stored_file(*id).map_err(io::Error::other));
+            writer.write(out, &records, files, Some(&receipt))
+        })
+    }
+}
+
+fn size_of_records(records: &[Vec<u8>]) -> u64 {
+    u64::try_from(records.iter().map(Vec::len).sum::<usize>()).unwrap_or(u64::MAX)
+}
+
+/// Fails if `records` and `more` bytes exceed the size of a bundle.
+fn check_size(records: &[Vec<u8>], more: u64) -> Result<(), BundleError> {
+    let fits = size_of_records(records).saturating_add(more) < bundle::MAX_CONTENT;
+    if fits { Ok(()) } else { Err(BundleError::TooLarge) }
 }
 
 /// Summary of an imported bundle, or of its preview.
@@ -113,16 +142,15 @@ impl Replica {
         passphrase: Option<&Passphrase>,
         now: Timestamp,
         files: &PackedFiles,
-    ) -> Result<(Vec<u8>, usize), TransferError> {
-        let PackedFiles { files, here, .. } = files;
+    ) -> Result<(UnwrittenFile, usize), TransferError> {
         let records = self.missing_records(known, files)?;
-        let receipt = self.receipt(here, now)?;
-        let content = BundleContent { records: &records, files, receipt: Some(&receipt) };
-        let bytes = match passphrase.map(BundleLock::Passphrase) {
-            Some(lock) => bundle::pack_bundle(self.workspace, now, &lock, content, &[])?,
-            None => self.pack_for_devices(content, now)?,
+        let receipt = self.receipt(&files.here, now)?;
+        let writer = match passphrase.map(BundleLock::Passphrase) {
+            Some(lock) => BundleWriter::new(self.workspace, now, &lock, &[])?,
+            None => self.writer_for_devices(now)?,
         };
-        Ok((bytes, records.len()))
+        let count = records.len();
+        Ok((files.to_bundle(writer, records, receipt), count))
     }
 
     /// Encrypts `content` for members' devices, the recovery code and the holders of the control
@@ -132,6 +160,10 @@ impl Replica {
         content: BundleContent<'_>,
         now: Timestamp,
     ) -> Result<Vec<u8>, TransferError> {
+        Ok(self.writer_for_devices(now)?.pack(content)?)
+    }
+
+    fn writer_for_devices(&mut self, now: Timestamp) -> Result<BundleWriter, TransferError> {
         let notice = self.pack_removal_notice()?;
         let devices =
             self.control().key_holders(Role::Observer).map(|it| it.recipient.as_str()).collect();
@@ -140,7 +172,7 @@ impl Replica {
             Some(key) => BundleLock::ControlKey(key, devices),
             None => BundleLock::Devices(devices),
         };
-        Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &notice)?)
+        Ok(BundleWriter::new(self.workspace, now, &lock, &notice)?)
     }
 
     /// Encrypts `content` for the holders of the control key. While a removed device may be among
@@ -170,21 +202,18 @@ impl Replica {
         Ok(bundle::pack_removal_notice(removed, &records).unwrap_or_default())
     }
 
-    /// Packs everything, with `files` in their stored format, for one device of a member.
+    /// Packs everything, with `files`, for one device of a member.
     pub fn pack_for_device(
         &mut self,
         device: &DeviceId,
         now: Timestamp,
-        files: &[Vec<u8>],
-    ) -> Result<Vec<u8>, TransferError> {
+        files: &PackedFiles,
+    ) -> Result<UnwrittenFile, TransferError> {
         let records = self.missing_records(None, files)?;
-        let here: Vec<FileId> =
-            files.iter().filter_map(|it| Some(parse_stored_file(it).ok()?.0)).collect();
-        let receipt = self.receipt(&here, now)?;
+        let receipt = self.receipt(&files.files, now)?;
         let card = self.control().device_card(device).ok_or(BundleError::NoAdmission)?;
         let lock = BundleLock::Devices(vec![&card.recipient]);
-        let content = BundleContent { records: &records, files, receipt: Some(&receipt) };
-        Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &[])?)
+        Ok(files.to_bundle(BundleWriter::new(self.workspace, now, &lock, &[])?, records, receipt))
     }
 
     /// Returns all records if they have at most `limit` bytes, or else those that any of `known`
@@ -194,15 +223,18 @@ impl Replica {
         limit: usize,
         known: &[Holdings],
     ) -> Result<Vec<Vec<u8>>, TransferError> {
-        let all = self.missing_records(None, &[])?;
-        if all.iter().map(Vec::len).sum::<usize>() <= limit {
-            return Ok(all);
+        let unstored = self.seal_for_export()?;
+        let mut ids = Holdings::default().missing_envelopes(&self.state.index);
+        let (mut records, looked_up) = self.read_records_to_send(&ids, limit)?;
+        if looked_up < ids.len() {
+            let missing: BTreeSet<EnvelopeId> =
+                known.iter().flat_map(|it| it.missing_envelopes(&self.state.index)).collect();
+            ids.retain(|it| missing.contains(it));
+            (records, _) = self.read_records_to_send(&ids, usize::MAX)?;
         }
-        let mut missing = BTreeSet::new();
-        for holdings in known {
-            missing.extend(self.missing_records(Some(holdings), &[])?);
-        }
-        Ok(all.into_iter().filter(|it| missing.contains(it)).collect())
+        records.extend(unstored);
+        check_size(&records, 0)?;
+        Ok(records)
     }
 
     /// Returns the records that `known` doesn't list (all without it). Fails if they and `files`
@@ -210,16 +242,14 @@ impl Replica {
     fn missing_records(
         &mut self,
         known: Option<&Holdings>,
-        files: &[Vec<u8>],
+        files: &PackedFiles,
     ) -> Result<Vec<Vec<u8>>, TransferError> {
         let unstored = self.seal_for_export()?;
         let ids = known.unwrap_or(&Holdings::default()).missing_envelopes(&self.state.index);
         let (mut records, _looked_up) = self.read_records_to_send(&ids, usize::MAX)?;
         records.extend(unstored);
-        let size = records.iter().chain(files).fold(0_u64, |size, it| {
-            size.saturating_add(u64::try_from(it.len()).unwrap_or(u64::MAX))
-        });
-        if size >= bundle::MAX_CONTENT { Err(BundleError::TooLarge.into()) } else { Ok(records) }
+        check_size(&records, files.size)?;
+        Ok(records)
     }
 
     /// Previews an import of `records` on the device of `identity`, which isn't in `workspace` yet.
@@ -251,10 +281,28 @@ impl Replica {
         passphrase: Option<&Passphrase>,
     ) -> Result<OpenedBundle, BundleError> {
         let (cover, _locked) = BundleCover::parse_cover(bytes)?;
+        self.try_keys(&cover, passphrase, |keys| bundle::open_bundle(bytes, self.workspace, keys))
+    }
+
+    /// Like [`Self::open_bundle`], but leaves the attached files in `source`.
+    pub(crate) fn open_bundle_at(
+        &self,
+        source: &BundleSource,
+        passphrase: Option<&Passphrase>,
+    ) -> Result<(OpenedBundle, AttachedFiles), BundleError> {
+        self.try_keys(&source.cover()?, passphrase, |keys| source.decrypt(self.workspace, keys))
+    }
+
+    fn try_keys<T>(
+        &self,
+        cover: &BundleCover,
+        passphrase: Option<&Passphrase>,
+        open: impl Fn(BundleKeys<'_>) -> Result<T, BundleError>,
+    ) -> Result<T, BundleError> {
         let key = cover.key.and_then(|it| self.state.keys.keyring.get(&it));
         let of_key = key.map(identity_of_key);
         for identity in of_key.iter().chain([&self.identity]).chain(&self.recovery) {
-            match bundle::open_bundle(bytes, self.workspace, BundleKeys { identity, passphrase }) {
+            match open(BundleKeys { identity, passphrase }) {
                 Err(BundleError::NotForUs) => {}
                 opened => return opened,
             }

@@ -37,20 +37,22 @@ impl WorkspaceFiles {
         for &(len, id) in &lacking {
             let Some(rest) = room.checked_sub(len) else { continue };
             match self.export_file(id) {
-                Ok(file) => {
+                Ok(_intact) => {
                     room = rest;
-                    files.push(file);
+                    files.push(id);
                 }
                 Err(err) => tracing::warn!(%err, "a file could not be packed"),
             }
         }
         let here = self.local_files().keys().copied().collect();
-        PackedFiles { left_out: lacking.len().saturating_sub(files.len()), files, here }
+        let left_out = lacking.len().saturating_sub(files.len());
+        let size = MAX_BYTES.saturating_sub(room);
+        PackedFiles { store: self.file_store.clone(), files, size, left_out, here }
     }
 
     /// Counts the new and the invalid ones among `files` in `summary`, and stores nothing.
     pub fn preview_import(&self, files: &[Vec<u8>], summary: &mut BundleSummary) {
-        summary.files = files.len();
+        summary.files = summary.files.saturating_add(files.len());
         for file in files {
             match parse_stored_file(file) {
                 Ok((id, ..)) if !self.would_import(&id) => {}
@@ -66,7 +68,7 @@ impl WorkspaceFiles {
         files: &[Vec<u8>],
         summary: &mut BundleSummary,
     ) -> Result<(), FileError> {
-        summary.files = files.len();
+        summary.files = summary.files.saturating_add(files.len());
         for file in files {
             match self.import_file(file) {
                 Ok(is_new) => {

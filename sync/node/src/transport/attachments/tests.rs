@@ -1,5 +1,6 @@
 //! Tests of stored files: interrupted writes, damage and bundles.
 
+use crate::store::attachments::stored_file_bytes;
 use std::fs;
 
 use super::*;

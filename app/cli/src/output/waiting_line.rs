@@ -1,0 +1,51 @@
+//! The line on a terminal that shows that long work goes on.
+
+use std::{
+    io::{self, IsTerminal as _, Write as _},
+    sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender},
+    thread::{self, JoinHandle},
+    time::Duration,
+};
+
+use muster_system::progress::WorkProgress;
+
+/// Appears after a second, and is removed when this is dropped.
+#[derive(Debug)]
+pub(crate) struct WaitingLine(Option<(SyncSender<()>, JoinHandle<io::Result<()>>)>);
+
+impl WaitingLine {
+    pub(crate) fn begin(progress: &WorkProgress) -> Self {
+        if !io::stderr().is_terminal() {
+            return Self(None);
+        }
+        let (stop, stopped) = mpsc::sync_channel(1);
+        let progress = progress.clone();
+        let started = thread::Builder::new()
+            .name("waiting line".to_owned())
+            .spawn(move || show(&progress, &stopped));
+        Self(started.ok().map(|thread| (stop, thread)))
+    }
+}
+
+impl Drop for WaitingLine {
+    fn drop(&mut self) {
+        if let Some((stop, thread)) = self.0.take() {
+            drop(stop);
+            drop(thread.join());
+        }
+    }
+}
+
+fn show(progress: &WorkProgress, stopped: &Receiver<()>) -> io::Result<()> {
+    // The cursor returns to the beginning, so that any other line overwrites this one.
+    let print = |line: &str| write!(io::stderr(), "{line:16}\r");
+    let mut seconds = 0;
+    while stopped.recv_timeout(Duration::from_secs(1)) == Err(RecvTimeoutError::Timeout) {
+        seconds += 1;
+        print(&match progress.percent() {
+            Some(percent) => format!("Writing… {percent}%"),
+            None => format!("Working… {seconds} s"),
+        })?;
+    }
+    if seconds > 0 { print("") } else { Ok(()) }
+}
