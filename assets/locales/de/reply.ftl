@@ -31,7 +31,7 @@ reply-pasted = Eingefügter Text
 reply-give = Stammt von { $name }
 reply-answer-of = Antwort: { $question }
 reply-show-all = Unbeantwortete Fragen zeigen
-reply-also = Außerdem in der Antwort, wird nicht erfasst
+reply-also = Außerdem in der Rückmeldung, wird nicht erfasst
 reply-whole = Ganze E-Mail zeigen
 reply-discard = Diese Rückmeldung überspringen
 reply-done = Fertig
@@ -78,18 +78,18 @@ reply-unasked = Ausgelassen, weil diese Frage nicht gestellt wurde
 reply-n-unasked = { $n } nicht erfragt
 reply-unread-changed = Nicht gelesen, weil sich die Frage geändert hat: { $question }
 reply-unrecorded = { $n ->
-    [one] Eine Antwort ist noch nicht übernommen
-   *[other] { $n } Antworten sind noch nicht übernommen
+    [one] Eine Rückmeldung ist noch nicht übernommen
+   *[other] { $n } Rückmeldungen sind noch nicht übernommen
 }
 reply-unrecorded-means = Wenn Sie jetzt schließen, öffnen Sie die E-Mails oder Dateien später erneut.
-reply-unrecorded-show = Antworten anzeigen
+reply-unrecorded-show = Rückmeldungen anzeigen
 reply-unrecorded-close = Trotzdem schließen
 reply-undecided = { $n ->
-    [one] 1 Antwort braucht
-   *[other] { $n } Antworten brauchen
+    [one] 1 Rückmeldung braucht
+   *[other] { $n } Rückmeldungen brauchen
 } erst Ihre Entscheidung.
 reply-not-in-view = Blättern Sie zu { $n ->
-    [one] 1 weiteren Antwort
-   *[other] { $n } weiteren Antworten
+    [one] 1 weiteren Rückmeldung
+   *[other] { $n } weiteren Rückmeldungen
 }.
 reply-remove-note = Notiz entfernen

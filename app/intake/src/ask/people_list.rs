@@ -45,9 +45,10 @@ pub fn parse(text: &str) -> Vec<ListedPerson> {
         if lines.len() > 1 && rest.matches(',').count() == 1 && !rest.contains(['@', ';']) {
             // In a list with one person on each line, the comma stands between surname and first
             // name.
-            all.push(listed(Contact { name: clean_name(&rest), address: String::new() }, &titles));
+            let contact = Contact { name: clean_name(&rest), address: String::new() };
+            all.push(listed_alone(line, contact, &titles));
         } else if let [person] = parse_people(&rest).as_slice() {
-            all.push(listed(person.clone(), &titles));
+            all.push(listed_alone(line, person.clone(), &titles));
         } else {
             all.extend(parse_people(line).into_iter().map(|it| listed(it, &[])));
         }
@@ -83,6 +84,17 @@ fn listed(contact: Contact, titles: &[&str]) -> ListedPerson {
     let title = words.min_by_key(|it| (Area::of_title(it) != area, !is_job_title(it)));
     let title = title.map_or_default(|it| clean_title(it));
     ListedPerson { contact, title, share: area.map(Share::Area) }
+}
+
+/// Lists a person who has a `line` of their own. What follows a full name and a comma is a job
+/// title, whatever its words are. Only a mail program puts first names there.
+fn listed_alone(line: &str, contact: Contact, titles: &[&str]) -> ListedPerson {
+    match spoken_name(&contact.name).split_once(',') {
+        Some((name, title)) if name.contains(' ') && !line.contains(['<', '"']) => {
+            listed(Contact { name: clean_name(name), ..contact }, &[titles, &[title]].concat())
+        }
+        Some(_) | None => listed(contact, titles),
+    }
 }
 
 /// Removes the `To:` or `Cc:` before the recipients of an email, in any language.
@@ -301,6 +313,8 @@ mod tests {
             ("Ida Berg\tHead of IT\tida@x.org", "Head of IT", Some(Area::It)),
             ("Ida Berg, System Administrator", "System Administrator", Some(Area::It)),
             ("Ida Berg, Head of Legal, ida@x.org", "Head of Legal", None),
+            ("Ida Berg, Backup Driver, ida@x.org", "Backup Driver", None),
+            ("Ida Berg,Data Entry Clerk,ida@x.org", "Data Entry Clerk", None),
             ("Ida Berg, Logistics", "Logistics", Some(Area::Operations)),
             ("Ida Berg, Communications", "Communications", None),
             ("Ida Berg - Coordinator", "Coordinator", None),
@@ -366,6 +380,8 @@ mod tests {
             ("Ida Berg (ida@x.org)\nSue Park (IT)", "Ida Berg=ida@x.org|Sue Park="),
             ("Ida Berg, Omar Said", "Ida Berg=|Omar Said="),
             ("Ida Berg\nvan Dam, Sue Ann\nIda Berg", "Ida Berg=|Sue Ann van Dam="),
+            ("Ida Berg, Backup Driver\nPark, Sue", "Ida Berg=|Sue Park="),
+            ("Garcia Lopez, Ida <ida@x.org>", "Garcia Lopez, Ida=ida@x.org"),
             ("To: Ida <ida@x.org>\nCc: Sue <sue@x.org>", "Ida=ida@x.org|Sue=sue@x.org"),
             ("Ida Berg - CFO\nSue Park-Lee – Head of IT", "Ida Berg=|Sue Park-Lee="),
             ("Ida Berg,Finance,CFO,ida@x.org", "Ida Berg=ida@x.org"),

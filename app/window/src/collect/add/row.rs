@@ -134,14 +134,15 @@ impl Row {
         let room = ui.available_width() - END_WIDTH;
         let undecided = view.share.as_ref().filter(|_| view.group.is_none());
         let beside = undecided.filter(|(choices, _)| PERSON_WIDTH + choices.width(ui) <= room);
-        let person = beside.map_or(room - AREA_WIDTH, |(choices, _)| room - choices.width(ui));
+        let menu = if undecided.is_some() { 0.0 } else { AREA_WIDTH };
+        let person = room - beside.map_or(menu, |(choices, _)| choices.width(ui));
         ui.spacing_mut().item_spacing = egui::Vec2::ZERO;
         ui.spacing_mut().interact_size.y = theme::ROW;
         let line = ui.horizontal(|ui| {
             self.draw_person(ui, view.number, person, beside.as_ref());
             match (beside, &view.share) {
                 (Some((choices, nodes)), _) => choices.ui(ui, &mut self.person, nodes),
-                (None, share) => table::line_cell(ui, AREA_WIDTH, |ui| {
+                (None, share) => table::line_cell(ui, menu, |ui| {
                     if let Some((choices, nodes)) = share.as_ref().filter(|_| undecided.is_none()) {
                         choices.draw_menu(ui, &mut self.person, nodes, &choices.areas);
                     }

@@ -8,6 +8,8 @@ use crate::{theme, widgets::layout};
 pub(super) const WORDS_SHARE: f32 = 0.42;
 /// Space that puts a line of text level with the controls beside it.
 pub(super) const TEXT_OFFSET: f32 = 5.0;
+/// Width that lines need beside controls.
+const MIN_LINES: f32 = 120.0;
 
 /// The background of a row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -54,7 +56,7 @@ fn draw_cell(ui: &mut Ui, area: Rect, content: impl FnOnce(&mut Ui)) -> f32 {
     cell.min_rect().bottom() + theme::XS
 }
 
-/// Draws `controls` at the right, and `lines` in the room that they leave.
+/// Draws `controls` at the right, and `lines` in the room that they leave, or else below them.
 pub(super) fn with_controls(
     ui: &mut Ui,
     lines: impl FnOnce(&mut Ui),
@@ -62,7 +64,8 @@ pub(super) fn with_controls(
 ) {
     let free = ui.available_rect_before_wrap();
     let width = ui.horizontal(|ui| layout::at_right(ui, controls)).inner;
-    let room = free.with_max_x((free.right() - width - theme::S).max(free.left() + 60.0));
+    let beside = free.with_max_x(free.right() - width - theme::S);
+    let room = if beside.width() < MIN_LINES { ui.available_rect_before_wrap() } else { beside };
     ui.scope_builder(UiBuilder::new().max_rect(room), |ui| {
         ui.add_space(TEXT_OFFSET);
         lines(ui);
