@@ -70,8 +70,10 @@ impl LongList {
         draw(ui);
         let place = Rangef::new(top, ui.cursor().top());
         *height = place.span();
-        let focused = ui.memory(egui::Memory::focused).and_then(|it| ui.ctx().read_response(it));
-        if focused.is_some_and(|it| place.contains(it.rect.center().y)) {
+        // `read_response` would take the focus from a menu during the click that opens it.
+        let rect_of = |id| ui.ctx().viewport(|it| Some(it.this_pass.widgets.get(id)?.rect));
+        let focused = ui.memory(egui::Memory::focused).and_then(rect_of);
+        if focused.is_some_and(|it| place.contains(it.center().y)) {
             self.measured.focused = Some(index);
         }
     }
