@@ -74,14 +74,13 @@ framework check own.yaml
 framework import catalog.json --dry-run
 folder add backup --backup
 folder list
-online> sync --for 1s
 folder remove backup
 config
 verify
 doctor
 org list
 org recovery-code code.txt --yes
-new> restore all.muster-bundle --code code.txt
+new> restore all.muster-bundle --code code.txt --me Ana
 member erase "Guest 1" --yes
 member hand-over Ben --yes
 org continue Successor --yes
@@ -90,8 +89,8 @@ other> init Harbour --me Ana
 other> org delete Harbour --yes
 util man
 """
-# `serve` is timed by `join_online`. The others wait for a person, or need two facilitators.
-UNTIMED = {"serve", "demo", "org protect", "review merge"}
+# `serve` and `sync` are timed by `join_online`. The others wait for a person, or need two facilitators.
+UNTIMED = {"serve", "sync", "demo", "org protect", "review merge"}
 LOOPBACK = ("--bind", "127.0.0.1")
 GROUPS = ("review", "member", "finding", "action", "framework", "folder", "org")
 LINES = SCRIPT.strip().splitlines()
