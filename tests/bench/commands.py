@@ -10,7 +10,7 @@ from dataclasses import replace
 from inputs import in_client, scored_questions
 from program import Cost, Device, Failed, environment, measure
 
-# `{question}` and `{action}` stand for ids. `NAME>` runs a command on another device, and `online>` with a network on loopback.
+# `{question}` and `{action}` stand for ids. `NAME>` runs a command on another device.
 SCRIPT = """
 status
 questions
@@ -115,11 +115,10 @@ def play(device: Device) -> Iterator[tuple[str, Cost | Failed]]:
     rows = "".join(f"{it['id']},{it['levels'][0]['label']}\n" for it in questions)
     (device.folder / "earlier.csv").write_text("question,level\n" + rows)
     ids = {"question": questions[-1]["id"], "action": client.read("action", "list")["actions"][0]["id"]}
-    runners = {"": client, "online": in_client(replace(device, options=LOOPBACK))}
     (device.folder / "backup").mkdir()
     for line in LINES:
         other, _, command = line.rpartition("> ")
-        runner = runners.get(other) or replace(device, data=other)
+        runner = replace(device, data=other) if other else client
         if command == "org list":
             runner = device
         try:
