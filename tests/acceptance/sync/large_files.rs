@@ -66,7 +66,8 @@ fn lengthen_log(ana: &Device) {
 fn ask_ben(ana: &Device, name: &str) -> (String, u64) {
     let folder = ana.dir.with_file_name(name);
     ana.ok(&["ask", "Ben", "--address", "ben@example.org", "--out", folder.to_str().unwrap()]);
-    let email = fs::read_dir(&folder).unwrap().next().unwrap().unwrap().path();
+    let mut files = fs::read_dir(&folder).unwrap().map(|it| it.unwrap().path());
+    let email = files.find(|it| it.extension().is_some_and(|it| it == "eml")).unwrap();
     (email.display().to_string(), fs::metadata(&email).unwrap().len())
 }
 
