@@ -7,7 +7,7 @@ mkdir -p "$1"
 out=$(cd "$1" && pwd)
 cd "$(dirname "$0")/../.."
 . app/packaging/metadata
-cargo build --profile dist --locked --package muster \
+MUSTER_BUNDLE_ID=$app_id cargo build --profile dist --locked --package muster \
   --target aarch64-apple-darwin --target x86_64-apple-darwin
 
 work=$(mktemp -d)

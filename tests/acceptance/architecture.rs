@@ -87,7 +87,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         scope: PACKAGES,
-        names: &["iroh", "iroh_mdns_address_lookup", "iroh_relay"],
+        names: &["iroh", "iroh_relay", "swarm_discovery"],
         // The demo names it in its output.
         allowed_in: &[
             "sync/node/src/transport/net",

@@ -89,7 +89,7 @@ start_relay() {
   local address=${relays[$1]}
   {
     echo "http_bind_addr = '$address:80'"
-    sed -n '/^```toml$/,/^```$/{/^```/d;/TOKEN/d;p}' assets/guides/en/relay.md
+    sed -n '/^```toml$/,/^```$/{/^```/d;/TOKEN/d;/^relay_urls/d;p}' assets/guides/en/relay.md
   } > "$place/$1.toml"
   start "$1" internet env -C "$place" "$relay" --config-path "$1.toml"
   eventually listens "$address:443"

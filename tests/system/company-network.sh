@@ -77,7 +77,7 @@ done
 openssl req -x509 "${key[@]}" -keyout "$place/relay.key" -out "$place/relay.crt" -subj /CN=relay -CA "$place/company.crt" \
   -CAkey "$place/company.key" -addext subjectAltName=IP:10.60.0.1 -addext basicConstraints=CA:FALSE 2> /dev/null
 export SSL_CERT_FILE=$place/company.crt
-sed -n '/^```toml$/,/^```$/{/^```/d;s/TOKEN/open-sesame/;p}' assets/guides/en/relay.md > "$place/relay.toml"
+sed -n '/^```toml$/,/^```$/{/^```/d;/^relay_urls/d;s/TOKEN/open-sesame/;p}' assets/guides/en/relay.md > "$place/relay.toml"
 start relay hub env -C "$place" "$relay" --config-path relay.toml
 start proxy hub python3 tests/system/proxy.py "$proxy" ben:secret
 await_port 443

@@ -12,7 +12,7 @@ start_relay euc1-1
 token=$(openssl rand -hex 16)
 {
   echo "http_bind_addr = '${relays[use1-1]}:80'"
-  sed -n '/^```toml$/,/^```$/{/^```/d;s/TOKEN/'"$token"'/;p}' assets/guides/en/relay.md
+  sed -n '/^```toml$/,/^```$/{/^```/d;/^relay_urls/d;s/TOKEN/'"$token"'/;p}' assets/guides/en/relay.md
 } > "$place/own.toml"
 start own internet env -C "$place" "$relay" --config-path own.toml
 eventually listens "${relays[use1-1]}:443"

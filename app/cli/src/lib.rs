@@ -128,9 +128,7 @@ pub fn main(args: impl Iterator<Item = OsString>, window: &dyn Window) -> ExitCo
         }
     };
     start_diagnostics(&args);
-    if let Some(relays) = &MachineSettings::current().relays {
-        relays.enforce();
-    }
+    MachineSettings::current().enforce();
     let format = if args.globals.json { OutputFormat::Json } else { OutputFormat::Text };
     let mut out = CliOutput::standard(format);
     let new_data_dir = args.globals.data_dir().ok().filter(|_| creates_data(args.command.as_ref()));

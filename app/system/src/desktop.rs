@@ -30,6 +30,15 @@ pub fn open_file(path: &Path) -> io::Result<()> {
     run_command(with_path(&mut open_command(), "", path)?)
 }
 
+/// Opens a `mailto:` link in the user's mail program. May wait until that program ends.
+pub fn open_mail_link(link: &str) -> io::Result<()> {
+    // Explorer splits its argument at `=`.
+    if cfg!(windows) {
+        return run_command(Command::new("rundll32").args(["url.dll,FileProtocolHandler", link]));
+    }
+    run_command(open_command().arg(link))
+}
+
 /// Shows the file at `path` in the file manager, or opens its folder if files can't be selected
 /// there.
 pub fn show_in_folder(path: &Path) -> io::Result<()> {

@@ -10,6 +10,9 @@ use std::{
     process::{Command, ExitCode},
 };
 
+/// Id of the macOS bundle that this program is built for.
+#[cfg(any(windows, target_os = "macos"))]
+pub(crate) const BUNDLE_ID: Option<&str> = option_env!("MUSTER_BUNDLE_ID");
 /// File beside the program that switches portable mode on.
 const PORTABLE_MARKER: &str = "muster-portable.txt";
 /// Data directory beside the program in portable mode.

@@ -12,7 +12,7 @@ use std::{
 use muster_base::text;
 use muster_sync::{
     format::{direct_sync::RelayOperator, relay::RelayUrl},
-    transport::net::AllowedRelays,
+    transport::net::{AllowedRelays, ProxyUrl},
 };
 use serde::Deserialize;
 
@@ -36,6 +36,8 @@ pub struct MachineSettings {
     pub suggested_relay: Option<RelayUrl>,
     /// The address at which people get Muster.
     pub download: Option<String>,
+    /// The proxy for users who have entered none.
+    pub proxy: Option<ProxyUrl>,
     pub file: SettingsFile,
 }
 
@@ -63,12 +65,19 @@ struct Content {
     background: Option<bool>,
     suggested_relay: Option<String>,
     download: Option<String>,
+    proxy: Option<String>,
 }
 
 impl MachineSettings {
     /// Returns the settings that this process has read first, and follows until it ends.
     pub fn current() -> &'static Self {
         &AT_START
+    }
+
+    /// Applies the relays and the proxy to the whole process. Call it before the first node starts.
+    pub fn enforce(&self) {
+        self.relays.iter().for_each(AllowedRelays::enforce);
+        self.proxy.iter().for_each(ProxyUrl::set_as_default);
     }
 
     /// Reads the file as it is now.
@@ -123,8 +132,10 @@ impl MachineSettings {
         if let Some(address) = content.download.as_deref().filter(|it| !is_web_address(it)) {
             return Err(format!("“{}” is not a web address", address.escape_debug()));
         }
+        let proxy = content.proxy.as_deref().map(str::parse).transpose();
         Ok(Self {
             relays,
+            proxy: proxy.map_err(|_malformed| "`proxy` is not the address of an HTTP proxy")?,
             forbids_background: content.background == Some(false),
             suggested_relay,
             download: content.download,
@@ -232,6 +243,7 @@ mod tests {
             assert_eq!(settings.relays.unwrap().hosts().collect::<Vec<_>>(), ["relay.example.org"]);
             assert!(settings.forbids_background);
             assert!(settings.suggested_relay.is_some() && settings.download.is_some());
+            assert_eq!(settings.proxy.unwrap().to_string(), "http://proxy.example.org:8080");
         }
     }
 
@@ -252,6 +264,7 @@ mod tests {
             ("relays = ['*.example.org']", "is not the address of a relay"),
             ("relays = []\nsuggested-relay = 'a.example.org'", "isn't among"),
             ("download = \"https://a.example.org\\nCall us\"", "is not a web address"),
+            ("proxy = 'socks5://a:1'", "is not the address of an HTTP proxy"),
             ("\0\0\0", "not text"),
         ] {
             let settings = read(text);

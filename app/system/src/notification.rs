@@ -2,8 +2,6 @@
 
 use std::{io, sync::mpsc, thread, time::Duration};
 
-use notify_rust::Notification;
-
 /// Time limit for the desktop to accept a notification.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -24,10 +22,10 @@ pub struct NotificationText {
 /// The desktop has no notification service, or it doesn't answer.
 pub fn show(text: NotificationText, on_click: impl FnOnce() + Send + 'static) -> io::Result<()> {
     let (sender, receiver) = mpsc::sync_channel(1);
-    let wait_for_click = move || match prepare(&text).show() {
-        Ok(handle) => {
+    let wait_for_click = move || match send(&text) {
+        Ok(is_clicked) => {
             drop(sender.send(Ok(())));
-            if is_clicked(handle) {
+            if is_clicked() {
                 on_click();
             }
         }
@@ -37,60 +35,67 @@ pub fn show(text: NotificationText, on_click: impl FnOnce() + Send + 'static) ->
     receiver.recv_timeout(TIMEOUT).map_err(io::Error::other)?
 }
 
+/// Sends the notification. Returns a function that waits until it is clicked or closed.
+///
 /// Source of the names: Desktop Notifications Specification 1.2, “Basic Design” and “Hints”.
 #[cfg(all(unix, not(target_os = "macos")))]
-fn prepare(text: &NotificationText) -> Notification {
-    Notification::new()
+fn send(text: &NotificationText) -> notify_rust::error::Result<impl FnOnce() -> bool> {
+    use notify_rust::{Hint, Notification, NotificationResponse, Timeout};
+    let handle = Notification::new()
         .appname("Muster")
         .icon("muster")
-        .hint(notify_rust::Hint::DesktopEntry("muster".to_owned()))
+        .hint(Hint::DesktopEntry("muster".to_owned()))
         .summary(&text.headline)
         .body(&text.sentence)
         .action("default", &text.action)
         // It comes only once, and the user may be away.
-        .timeout(notify_rust::Timeout::Never)
-        .finalize()
+        .timeout(Timeout::Never)
+        .show()?;
+    Ok(|| {
+        let mut is_clicked = false;
+        let waited = handle.wait_for_response(|response: &NotificationResponse| {
+            is_clicked = !matches!(response, NotificationResponse::Closed(_));
+        });
+        waited.is_ok() && is_clicked
+    })
 }
 
 /// Windows shows notifications only under a registered name, so this registers Muster for the user
-/// first.
+/// first. One that times out can still be clicked in the notification centre.
 #[cfg(windows)]
-fn prepare(text: &NotificationText) -> Notification {
+fn send(text: &NotificationText) -> tauri_winrt_notification::Result<impl FnOnce() -> bool> {
     const APP_ID: &str = "Muster";
     let key =
         windows_registry::CURRENT_USER.create(format!(r"Software\Classes\AppUserModelId\{APP_ID}"));
     if let Err(err) = key.and_then(|it| it.set_string("DisplayName", "Muster")) {
         tracing::info!(%err, "notifications can't be registered");
     }
-    Notification::new()
-        .app_id(APP_ID)
-        .summary(&text.headline)
-        .body(&text.sentence)
-        .timeout(notify_rust::Timeout::Never)
-        .finalize()
+    let (sender, clicks) = mpsc::sync_channel(1);
+    let toast = tauri_winrt_notification::Toast::new(APP_ID)
+        .title(&text.headline)
+        .text1(&text.sentence)
+        .sound(None)
+        .duration(tauri_winrt_notification::Duration::Long)
+        .on_activated(move |_button| {
+            sender.try_send(()).unwrap_or_default();
+            Ok(())
+        });
+    toast.show()?;
+    Ok(move || clicks.recv().is_ok())
 }
 
+/// macOS reports clicks only to a process with an event loop.
 #[cfg(target_os = "macos")]
-fn prepare(text: &NotificationText) -> Notification {
-    // This fails from the second call on, when the name is set already.
-    drop(notify_rust::set_application(&notify_rust::get_bundle_identifier_or_default("Muster")));
-    Notification::new().summary(&text.headline).body(&text.sentence).finalize()
-}
-
-/// Waits until the notification is clicked or closed.
-#[cfg(not(target_os = "macos"))]
-fn is_clicked(handle: notify_rust::NotificationHandle) -> bool {
-    use notify_rust::NotificationResponse;
-    let mut is_clicked = false;
-    let waited = handle.wait_for_response(|response: &NotificationResponse| {
-        is_clicked = !matches!(response, NotificationResponse::Closed(_));
-    });
-    waited.is_ok() && is_clicked
-}
-
-/// macOS reports clicks only to a process with an event loop. Dropping the handle sends the
-/// notification.
-#[cfg(target_os = "macos")]
-fn is_clicked(_handle: notify_rust::NotificationHandle) -> bool {
-    false
+fn send(text: &NotificationText) -> notify_rust::error::Result<impl FnOnce() -> bool> {
+    // Without an id the library looks one up by AppleScript, which hangs on macOS 26
+    // (mac-notification-sys, issue 81). From the second call on this fails, because the id is set.
+    let id = crate::installation::BUNDLE_ID.unwrap_or("com.apple.Terminal");
+    drop(notify_rust::set_application(id));
+    let handle =
+        notify_rust::Notification::new().summary(&text.headline).body(&text.sentence).show()?;
+    Ok(|| {
+        // This sends it.
+        drop(handle);
+        false
+    })
 }

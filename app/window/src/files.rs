@@ -236,6 +236,11 @@ pub fn launch_file(ctx: &Context, path: PathBuf) -> Task<(), String> {
     pass_to_desktop(ctx, path, desktop::open_file)
 }
 
+/// Opens a `mailto:` link in the user's mail program. egui would give it to the browser.
+pub(crate) fn launch_mail_link(ctx: &Context, link: String) -> Task<(), String> {
+    pass_to_desktop(ctx, link.into(), |it| desktop::open_mail_link(&it.to_string_lossy()))
+}
+
 /// Shows the file at `path` in the file manager.
 pub fn show_in_folder(ctx: &Context, path: PathBuf) -> Task<(), String> {
     pass_to_desktop(ctx, path, desktop::show_in_folder)

@@ -339,6 +339,13 @@ fn native_options(settings: &WindowSettings) -> eframe::NativeOptions {
         // `SystemFonts` offers the same fonts, and doesn't fail if they can't be read.
         system_font_fallback: false,
         persist_window: false,
+        #[cfg(target_os = "linux")]
+        event_loop_builder: Some(Box::new(|builder| {
+            // Under Wayland, winit 0.30 takes no dropped files. Most desktops also offer X11.
+            if std::env::var_os("DISPLAY").is_some_and(|it| !it.is_empty()) {
+                winit::platform::x11::EventLoopBuilderExtX11::with_x11(builder);
+            }
+        })),
         ..eframe::NativeOptions::default()
     }
 }

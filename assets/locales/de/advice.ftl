@@ -127,9 +127,12 @@ advice-relay-certificate = Dieser Computer vertraut dem Zertifikat des Relays ni
 advice-relay-certificate-remedy =
     Bitten Sie Ihre IT, das Stammzertifikat der Firma auf diesem Computer zu installieren und Name und Datum im Zertifikat des
     Relays zu prüfen
-advice-relay-version = Die öffentlichen Relays lehnen diese Version von Muster ab
-advice-relay-version-remedy =
-    Aktualisieren Sie Muster oder verwenden Sie E-Mail. Prüft die Firewall Ihrer Firma den Datenverkehr, muss sie WebSockets zulassen
+advice-relay-version = Das Relay lehnt diese Version von Muster ab
+advice-relay-version-remedy = Aktualisieren Sie Muster, oder lassen Sie das Relay aktualisieren. Bis dahin geht es per E-Mail
+advice-relay-refused = Das Relay oder eine Firewall lehnt die Verbindung ab
+advice-relay-refused-remedy = Bitten Sie Ihre IT, WebSockets zum Relay zu erlauben. Bis dahin geht es per E-Mail
+advice-relay-down = Das Relay ist überlastet oder gestört
+advice-relay-down-remedy = Muster versucht es weiter. Bis dahin geht es per E-Mail oder über einen geteilten Ordner
 advice-relay-denied = Das Relay nimmt das Token nicht an
 advice-relay-denied-remedy = Fragen Sie den Betreiber des Relays nach dem Token und geben Sie es zusammen mit der Adresse ein
 

@@ -121,8 +121,12 @@ advice-relay-certificate = This computer does not trust the relay's certificate
 advice-relay-certificate-remedy =
     Ask your IT department to install your company's root certificate on this computer, and to check the name and date
     of the relay's certificate
-advice-relay-version = The public relays don't accept this version of Muster
-advice-relay-version-remedy = Update Muster, or use email. If your company's firewall inspects traffic, it has to allow WebSockets
+advice-relay-version = The relay doesn't accept this version of Muster
+advice-relay-version-remedy = Update Muster, or ask the relay's administrator to update it. Email works meanwhile
+advice-relay-refused = The relay or a firewall refuses the connection
+advice-relay-refused-remedy = Ask your IT department to allow WebSockets to the relay. Email works meanwhile
+advice-relay-down = The relay is overloaded or out of order
+advice-relay-down-remedy = Muster keeps trying. Email and shared folders work meanwhile
 advice-relay-denied = The relay does not accept the token
 advice-relay-denied-remedy = Ask the relay's administrator for the token, and enter it together with the relay's address
 

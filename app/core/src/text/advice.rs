@@ -369,6 +369,8 @@ pub fn on_relay_problem(problem: RelayProblem) -> Advice {
             (tr!("advice-relay-certificate"), tr!("advice-relay-certificate-remedy"))
         }
         RelayProblem::Token => (tr!("advice-relay-denied"), tr!("advice-relay-denied-remedy")),
+        RelayProblem::Refused => (tr!("advice-relay-refused"), tr!("advice-relay-refused-remedy")),
+        RelayProblem::Unavailable => (tr!("advice-relay-down"), tr!("advice-relay-down-remedy")),
         RelayProblem::Version => {
             let remedy = with_download_address(tr!("advice-relay-version-remedy"));
             return Advice::new(tr!("advice-relay-version"), remedy);

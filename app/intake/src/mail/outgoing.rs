@@ -10,8 +10,9 @@ use crate::{ask::request::RequestText, mail::AttachedFile};
 /// Type of Excel workbooks.
 const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-/// Maximum length of a `mailto:` link. Windows and browsers cut longer ones.
-const MAX_LINK: usize = 2000;
+/// Maximum length of a `mailto:` link. Windows cuts longer ones. Elsewhere the link is one argument
+/// of a program, which Linux limits to 128 KiB.
+const MAX_LINK: usize = if cfg!(windows) { 2000 } else { 100_000 };
 
 /// A `mailto:` link that opens a new mail.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -161,6 +162,9 @@ mod tests {
             link("ä b\nS1:".to_owned()),
             MailLink { url: format!("{head}&body=%C3%A4%20b%0D%0AS1%3A"), has_text: true }
         );
-        assert_eq!(link("word ".repeat(400)), MailLink { url: head.to_owned(), has_text: false });
+        assert_eq!(
+            link("word ".repeat(MAX_LINK / 5)),
+            MailLink { url: head.to_owned(), has_text: false }
+        );
     }
 }

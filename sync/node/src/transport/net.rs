@@ -7,16 +7,16 @@
 //! [`NetworkMode::Lan`] they stay on this network, in [`NetworkMode::Loopback`] on this machine.
 
 mod connection;
-
+mod keep_alive;
 mod lan_discovery;
 mod listener;
 mod network_policy;
-mod old_relays;
 mod protocol;
 mod proxy;
 mod relay_check;
 mod relay_status;
 mod restriction;
+mod system_resolver;
 
 use std::{
     collections::BTreeSet,
@@ -33,7 +33,7 @@ use iroh::{
 use muster_base::version::FORMAT;
 use n0_future::StreamExt as _;
 use tokio::{
-    sync::{Mutex, mpsc, watch},
+    sync::{Mutex, broadcast, mpsc, watch},
     task::JoinSet,
     time::timeout,
 };
@@ -44,7 +44,7 @@ pub use self::{
     lan_discovery::service_name,
     listener::IncomingConnection,
     network_policy::{NetworkPolicy, OldRelays, public_relays},
-    proxy::{Proxy, ProxyUrl},
+    proxy::{Proxy, ProxySource, ProxyUrl},
     relay_check::{RelayCheck, check_relay},
     relay_status::{RelayProblem, RelayStatus, RelayStep},
     restriction::{AllowedRelays, is_forbidden},
@@ -123,15 +123,16 @@ pub struct NetworkHealth {
 #[derive(Debug)]
 pub struct NetworkEndpoint {
     endpoint: Endpoint,
-    /// Returns the network mode and relay in use.
     policy: NetworkPolicy,
+    /// The proxy that the endpoint was opened with.
+    proxy: Option<Proxy>,
     /// Relays that may be contacted, apart from old ones.
     relays: BTreeSet<RelayUrl>,
     addresses: MemoryLookup,
     access: watch::Sender<AccessList>,
     incoming: Mutex<mpsc::Receiver<IncomingConnection>>,
-    discovered: Mutex<mpsc::Receiver<[u8; 32]>>,
-    discovered_sender: mpsc::Sender<[u8; 32]>,
+    discovered: Mutex<broadcast::Receiver<EndpointAddr>>,
+    discovered_sender: broadcast::Sender<EndpointAddr>,
     /// Tells the tasks for discovery to search this network again.
     searches: watch::Sender<()>,
     /// Receivers are notified of new addresses too.
@@ -154,7 +155,7 @@ impl NetworkEndpoint {
         let (access, access_watch) = watch::channel(AccessList::default());
         let (health, _) = watch::channel(NetworkHealth::default());
         let (incoming_sender, incoming) = mpsc::channel(64);
-        let (discovered_sender, discovered) = mpsc::channel(64);
+        let (discovered_sender, discovered) = broadcast::channel(512);
         let (peer_count, peers_watch) = watch::channel(0);
         let mut tasks = JoinSet::new();
         tasks.spawn(listener::accept_connections(endpoint.clone(), access_watch, incoming_sender));
@@ -173,7 +174,7 @@ impl NetworkEndpoint {
         }
         let old_relays = policy.old_relay_urls();
         if policy.old.stays_reachable && !old_relays.is_empty() {
-            tasks.spawn(old_relays::stay_connected(endpoint.clone(), old_relays));
+            tasks.spawn(keep_alive::stay_connected(endpoint.clone(), old_relays));
         }
         let net = Self {
             relays,
@@ -181,6 +182,7 @@ impl NetworkEndpoint {
             discovered_sender,
             searches: watch::Sender::new(()),
             endpoint,
+            proxy: policy.proxy_in_use(),
             policy,
             addresses,
             access,
@@ -223,6 +225,11 @@ impl NetworkEndpoint {
 
     pub fn policy(&self) -> &NetworkPolicy {
         &self.policy
+    }
+
+    /// Returns whether the system names another proxy by now, as it may in another network.
+    pub fn has_outdated_proxy(&self) -> bool {
+        self.proxy != self.policy.proxy_in_use()
     }
 
     /// Returns whether devices on this network may discover each other.
@@ -284,12 +291,28 @@ impl NetworkEndpoint {
         timeout(self.dial_timeout(), dial).await.ok().ok_or(NetError::TimedOut)?
     }
 
-    /// Connects to `target`, unless it writes an older format.
+    /// Connects to `target`. iroh reads addresses only when a dial begins, so the dial begins again
+    /// if the device is found at a new one.
     async fn handshake(
         &self,
-        target: EndpointAddr,
+        mut target: EndpointAddr,
         protocol: Protocol,
     ) -> Result<Connection, NetError> {
+        let mut found = self.discovered_sender.subscribe();
+        loop {
+            let is_news =
+                |it: &EndpointAddr| it.id == target.id && !it.addrs.is_subset(&target.addrs);
+            let news = tokio::select! {
+                biased;
+                dialled = self.dial(target.clone(), protocol) => return dialled,
+                news = lan_discovery::next_found(&mut found, is_news) => news,
+            };
+            target.addrs.extend(news.addrs);
+        }
+    }
+
+    /// Connects to `target`, unless it writes an older format.
+    async fn dial(&self, target: EndpointAddr, protocol: Protocol) -> Result<Connection, NetError> {
         let name = protocol.name(FORMAT);
         let options =
             ConnectOptions::new().with_additional_alpns(protocol.names().skip(1).collect());

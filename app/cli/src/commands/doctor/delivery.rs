@@ -77,6 +77,7 @@ pub(super) fn check_settings_file() -> Option<HealthFinding> {
                 path.display()
             )];
             parts.extend(settings.suggested_relay.iter().map(|it| format!("it suggests {it}")));
+            parts.extend(settings.proxy.iter().map(|it| format!("its proxy is {it}")));
             parts.extend(settings.download.iter().map(|it| format!("Muster comes from {it}")));
             Some(good_finding(SUBJECT, parts.join("; ")))
         }

@@ -2,7 +2,7 @@
 //! one that fails.
 
 use muster_core::text::{advice, i18n::tr, labels};
-use muster_sync::transport::net::{Proxy, RelayCheck, RelayProblem, RelayStep};
+use muster_sync::transport::net::{Proxy, ProxySource, RelayCheck, RelayProblem, RelayStep};
 
 use super::{HealthFinding, bad_finding, good_finding};
 use crate::session::CliSession;
@@ -25,10 +25,12 @@ pub(super) async fn check_relays(session: &CliSession) -> Vec<HealthFinding> {
         };
         let route = match &check.proxy {
             None => "without a proxy".to_owned(),
-            Some(Proxy { url, variable: None }) => format!("through the proxy {url}"),
-            Some(Proxy { url, variable: Some(name) }) => {
-                format!("through the proxy {url} that {name} names")
-            }
+            Some(Proxy { url, source }) => match source {
+                ProxySource::User => format!("through the proxy {url}"),
+                ProxySource::Administrator => format!("through your IT department's proxy {url}"),
+                ProxySource::Variable(name) => format!("through the proxy {url} that {name} names"),
+                ProxySource::System => format!("through the system's proxy {url}"),
+            },
         };
         let text = format!("“{}” uses {}, {route}", synced.workspace.name, check.relay);
         findings.push(good_finding("relay", text));

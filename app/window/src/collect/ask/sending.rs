@@ -3,7 +3,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use egui::{Context, OpenUrl};
+use egui::Context;
 use muster_core::{
     collect::contact::ContactStatus,
     text::i18n::{self, tr},
@@ -171,7 +171,7 @@ impl AskDialog {
         match (part, cx.state.settings.mail_way) {
             (MailPart::Address, _) => cx.push_effect(copy(mail.address)),
             (MailPart::Subject, _) => cx.push_effect(copy(mail.text.subject)),
-            (MailPart::Whole, MailWay::File)
+            (MailPart::Whole, MailWay::File | MailWay::NewMail)
                 if self.launches.iter().any(|&(launched, ..)| launched == index) => {}
             (MailPart::Whole, MailWay::File) => {
                 self.launches.push((index, ctx.input(|it| it.time), files::launch_file(ctx, path)));
@@ -186,8 +186,8 @@ impl AskDialog {
                     let remedy = tr!("ask-paste-about").to_owned();
                     cx.show(ToastKind::Done, headline, remedy);
                 }
-                ctx.open_url(OpenUrl::same_tab(link.url));
-                self.tick(cx, index);
+                let launch = files::launch_mail_link(ctx, link.url);
+                self.launches.push((index, ctx.input(|it| it.time), launch));
             }
             (MailPart::Whole, MailWay::Copy) => {
                 cx.push_effect(copy(mail.text.body));

@@ -133,8 +133,8 @@ impl OpenWorkspace {
             NetworkEvent::AddressChanged => self.address_changed(),
             NetworkEvent::RelayWorks(tried) => self.note_working_relay(tried),
             NetworkEvent::Discovered(endpoint) => {
-                self.ask_discovered_host(endpoint);
-                if self.is_member_endpoint(&endpoint) {
+                let is_host = self.hosts().is_some_and(|it| it.contains(&endpoint));
+                if is_host || self.is_member_endpoint(&endpoint) {
                     self.handle_peer_input(PeerInput::FoundNearby(endpoint));
                 }
             }

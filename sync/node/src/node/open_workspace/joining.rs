@@ -209,21 +209,6 @@ impl OpenWorkspace {
         }
     }
 
-    /// Asks a host again that was found on this network for the first time. Its address in the
-    /// ticket may be outdated.
-    pub(super) fn ask_discovered_host(&mut self, host: [u8; 32]) {
-        if self.hosts().is_some_and(|it| it.contains(&host))
-            && let Some(network) = &mut self.network
-        {
-            let input = if network.found_hosts.insert(host) {
-                PeerInput::DialNow
-            } else {
-                PeerInput::FoundNearby
-            };
-            self.handle_peer_input(input(host));
-        }
-    }
-
     /// Sends the request to `host`, in place of a dial.
     pub(super) fn ask_host(&mut self, host: DeviceAddress) {
         let Some(mut stamp) = self.request_stamp() else { return };

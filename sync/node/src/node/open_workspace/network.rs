@@ -62,8 +62,6 @@ pub(in crate::node) struct NetworkState {
     pub(super) introductions: BTreeSet<[u8; 32]>,
     /// The request to join that was sent last.
     pub(super) asked: Option<RequestStamp>,
-    /// Hosts of the ticket that were discovered on this network.
-    pub(super) found_hosts: BTreeSet<[u8; 32]>,
     pub(super) relay_trial: Option<RelayTrial>,
     pub(super) tasks: JoinSet<()>,
     /// Held while this process runs the network.
@@ -91,7 +89,9 @@ impl OpenWorkspace {
         self.mode = mode;
         self.read_relay_move();
         let policy = self.network_policy(mode, self.relay());
-        if self.network.as_ref().is_some_and(|it| *it.net.policy() != policy) {
+        let is_outdated =
+            |it: &NetworkState| *it.net.policy() != policy || it.net.has_outdated_proxy();
+        if self.network.as_ref().is_some_and(is_outdated) {
             self.stop_network().await;
         }
         if self.network.is_some() || self.mode == NetworkMode::Off || !self.context.options.network
@@ -119,9 +119,12 @@ impl OpenWorkspace {
         }
     }
 
-    /// Tries again to start a network that has failed to, for example because the disk was full.
+    /// Tries again to start a network that has failed to, for example because the disk was full,
+    /// or whose proxy has changed.
     pub(in crate::node) async fn retry_network(&mut self) {
-        if self.synced.sync.has_failed_to_go_online()
+        let has_outdated_proxy =
+            self.network.as_ref().is_some_and(|it| it.net.has_outdated_proxy());
+        if (has_outdated_proxy || self.synced.sync.has_failed_to_go_online())
             && let Err(err) = self.update_network().await
         {
             tracing::debug!(%err, "the network still doesn't start");
@@ -163,7 +166,6 @@ impl OpenWorkspace {
             initial_members: self.member_endpoints().into_keys().collect(),
             introductions: BTreeSet::new(),
             asked: None,
-            found_hosts: BTreeSet::new(),
             relay_trial: None,
             tasks,
             _lock: lock,

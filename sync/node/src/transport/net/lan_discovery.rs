@@ -5,20 +5,21 @@
 //! revealed on the network, and an announcement can't name a relay to contact.
 
 use std::{
+    collections::{BTreeMap, BTreeSet},
     future::pending,
-    net::{IpAddr, SocketAddr},
+    net::{IpAddr, Ipv4Addr, SocketAddr},
     time::Duration,
 };
 
+use data_encoding::BASE32_NOPAD;
 use iroh::{
-    Endpoint, EndpointAddr, TransportAddr, Watcher as _,
-    address_lookup::{AddressLookup as _, MemoryLookup},
-    endpoint_info::AddrFilter,
+    Endpoint, EndpointAddr, EndpointId, TransportAddr, Watcher as _, address_lookup::MemoryLookup,
 };
-use iroh_mdns_address_lookup::{DiscoveryEvent, MdnsAddressLookup};
 use n0_future::StreamExt as _;
+use swarm_discovery::{Discoverer, DropGuard, IpClass, Peer};
 use tokio::{
-    sync::{mpsc, watch},
+    runtime::Handle,
+    sync::{broadcast, mpsc, watch},
     time::sleep,
 };
 
@@ -38,7 +39,7 @@ struct Discovery {
     endpoint: Endpoint,
     mode: NetworkMode,
     addresses: MemoryLookup,
-    discovered: mpsc::Sender<[u8; 32]>,
+    discovered: broadcast::Sender<EndpointAddr>,
     health: watch::Sender<NetworkHealth>,
 }
 
@@ -60,11 +61,14 @@ impl Discovery {
     /// Announces this device and reports others. The library's cadence and sockets are fixed, so
     /// each call starts it again.
     async fn listen(&self, cadence: Duration) -> ! {
-        let started = MdnsAddressLookup::builder()
-            .service_name(&self.service)
-            .addr_filter(AddrFilter::ip_only())
-            .discovery_cadence(cadence)
-            .build(self.endpoint.id());
+        let (sender, mut heard) = mpsc::channel(64);
+        let name = BASE32_NOPAD.encode(self.endpoint.id().as_bytes()).to_ascii_lowercase();
+        let started = Discoverer::new_interactive(self.service.clone(), name)
+            .with_cadence(cadence)
+            .with_ip_class(IpClass::Auto)
+            // A device that finds the queue full replies to the next query too.
+            .with_callback(move |name, peer| drop(sender.try_send((name.to_owned(), peer.clone()))))
+            .spawn(&Handle::current());
         let problem = started.is_err().then(|| "devices on this network can't be found".to_owned());
         self.health
             .send_if_modified(|it| std::mem::replace(&mut it.problem, problem) != it.problem);
@@ -72,29 +76,57 @@ impl Discovery {
         else {
             pending::<!>().await
         };
-        let mut events = mdns.subscribe().await;
         let mut own_addresses = self.endpoint.watch_addr().stream();
+        let mut interfaces = BTreeSet::new();
+        let mut known = BTreeMap::new();
         loop {
             tokio::select! {
-                Some(own) = own_addresses.next() => mdns.publish(&own.into()),
-                Some(event) = events.next() => self.report(event).await,
+                Some(own) = own_addresses.next() => interfaces = announce(&mdns, &own, &interfaces),
+                Some((name, peer)) = heard.recv() => {
+                    if peer.is_expiry() {
+                        known.remove(&name);
+                    } else if let Some(found) = self.address_of(&name, &peer)
+                        && known.insert(name, found.clone()).as_ref() != Some(&found)
+                    {
+                        self.addresses.add_endpoint_info(found.clone());
+                        drop(self.discovered.send(found));
+                    }
+                }
                 else => pending::<!>().await,
             }
         }
     }
 
-    async fn report(&self, event: DiscoveryEvent) {
-        let DiscoveryEvent::Discovered { endpoint_info, .. } = event else { return };
-        let id = endpoint_info.endpoint_id;
+    /// Returns the sockets of another device that may be dialled.
+    fn address_of(&self, name: &str, peer: &Peer) -> Option<EndpointAddr> {
+        let key = BASE32_NOPAD.decode(name.to_ascii_uppercase().as_bytes()).ok()?;
+        let id =
+            EndpointId::try_from(key.as_slice()).ok().filter(|it| *it != self.endpoint.id())?;
         let own: Vec<IpAddr> = self.endpoint.addr().ip_addrs().map(SocketAddr::ip).collect();
-        let sockets = endpoint_info.ip_addrs().copied();
+        let sockets = peer.addrs().iter().copied().map(SocketAddr::from);
         let allowed = sockets.filter(|it| network_policy::may_be_dialled(self.mode, it, &own));
-        self.addresses
-            .add_endpoint_info(EndpointAddr::new(id).with_addrs(allowed.map(TransportAddr::Ip)));
-        if self.discovered.send(*id.as_bytes()).await.is_err() {
-            tracing::debug!("a device was discovered after the network had closed");
+        Some(EndpointAddr::new(id).with_addrs(allowed.map(TransportAddr::Ip)))
+    }
+}
+
+/// Announces `own` on each interface that has one of its IPv4 addresses, and returns those. The
+/// default route isn't enough: a VPN takes it, and a switch without a router offers none.
+fn announce(
+    mdns: &DropGuard,
+    own: &EndpointAddr,
+    before: &BTreeSet<Ipv4Addr>,
+) -> BTreeSet<Ipv4Addr> {
+    mdns.remove_all();
+    let mut interfaces = BTreeSet::new();
+    for socket in own.ip_addrs() {
+        mdns.add(socket.port(), vec![socket.ip()]);
+        if let IpAddr::V4(ip) = socket.ip() {
+            interfaces.insert(ip);
         }
     }
+    before.difference(&interfaces).for_each(|it| mdns.remove_interface_v4(*it));
+    interfaces.difference(before).for_each(|it| mdns.add_interface_v4(*it));
+    interfaces
 }
 
 impl NetworkEndpoint {
@@ -123,9 +155,21 @@ impl NetworkEndpoint {
     /// Waits for the next device that is discovered on this network, member or not. Waits forever
     /// without discovery.
     pub async fn next_discovered(&self) -> [u8; 32] {
-        match self.discovered.lock().await.recv().await {
-            Some(endpoint) => endpoint,
-            None => pending().await,
+        *next_found(&mut *self.discovered.lock().await, |_| true).await.id.as_bytes()
+    }
+}
+
+/// Waits for the next device in `found` that `is_wanted`. Those that didn't fit into the queue are
+/// skipped.
+pub(super) async fn next_found(
+    found: &mut broadcast::Receiver<EndpointAddr>,
+    is_wanted: impl Fn(&EndpointAddr) -> bool,
+) -> EndpointAddr {
+    loop {
+        match found.recv().await {
+            Ok(device) if is_wanted(&device) => return device,
+            Ok(_) | Err(broadcast::error::RecvError::Lagged(_)) => {}
+            Err(broadcast::error::RecvError::Closed) => pending().await,
         }
     }
 }
@@ -133,7 +177,7 @@ impl NetworkEndpoint {
 /// Returns the name under which devices with a shared secret find each other on a network.
 pub fn service_name(secret: &[u8; 32]) -> String {
     let hash = blake3::derive_key("muster mdns service v1", secret);
-    let mut name = data_encoding::BASE32_NOPAD.encode(&hash).to_ascii_lowercase();
+    let mut name = BASE32_NOPAD.encode(&hash).to_ascii_lowercase();
     // A service name has at most 15 characters and begins with a letter.
     name.truncate(14);
     name.insert(0, 'm');

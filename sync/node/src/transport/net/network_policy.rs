@@ -18,7 +18,9 @@ use iroh::{
 };
 use tokio::time::sleep;
 
-use super::{NetError, RECEIVE_WINDOW, protocol::Protocol, restriction};
+use super::{
+    NetError, RECEIVE_WINDOW, protocol::Protocol, restriction, system_resolver::SystemResolver,
+};
 use crate::{
     format::{
         address::NetworkMode,
@@ -50,7 +52,7 @@ pub struct NetworkPolicy {
     pub mode: NetworkMode,
     /// The relay of [`NetworkMode::Relay`]; without it that mode uses direct connections only.
     pub relay: Option<Relay>,
-    /// The user's setting for the proxy on the way to relays; `None` leaves it to the environment.
+    /// The user's setting for the proxy on the way to relays; `None` leaves it to the computer.
     pub proxy: Option<ProxyUrl>,
     pub old: OldRelays,
 }
@@ -116,11 +118,13 @@ impl NetworkPolicy {
         Proxy::for_relay(self.allowed_relays().first()?, self.proxy.as_ref())
     }
 
-    /// Returns a resolver that looks up names only if there is a relay, and only with the name
-    /// servers that this machine is set to.
+    /// Returns the system's resolver, or one without name servers if there is no relay to look up.
     pub(super) fn name_resolver(&self) -> DnsResolver {
-        let names = DnsResolver::builder().disable_fallback();
-        if self.allowed_relays().is_empty() { names } else { names.with_system_defaults() }.build()
+        if self.allowed_relays().is_empty() {
+            DnsResolver::builder().disable_fallback().build()
+        } else {
+            DnsResolver::custom(SystemResolver)
+        }
     }
 
     /// Returns iroh's settings for the relays at which this device may be at home.
@@ -382,7 +386,7 @@ mod tests {
     use tokio::{io::AsyncReadExt as _, net::TcpListener, task::JoinSet, time::timeout};
 
     use super::*;
-    use crate::transport::net::old_relays;
+    use crate::transport::net::keep_alive;
 
     #[test]
     fn the_public_relays_include_those_that_iroh_names() {
@@ -425,7 +429,7 @@ mod tests {
             assert!(probe.starts_with("get /ping ") && !probe.contains("old-token"), "{probe}");
         }
         let mut tasks = JoinSet::new();
-        tasks.spawn(old_relays::stay_connected(endpoint, policy.old_relay_urls()));
+        tasks.spawn(keep_alive::stay_connected(endpoint, policy.old_relay_urls()));
         let dial = timeout(limit, first_request(&old_server)).await.unwrap();
         assert!(dial.starts_with("get /relay "), "{dial}");
         assert!(dial.contains("authorization: bearer old-token\r\n"), "{dial}");

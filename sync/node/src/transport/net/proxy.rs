@@ -1,10 +1,10 @@
 //! The HTTP proxy through which a relay is reached: the user's setting, or else the one that the
-//! environment names.
+//! administrator, the environment or the system names.
 //!
 //! The setting is a file in the data directory, because joining and restoring need it before a
 //! workspace exists.
 
-use std::{fmt, fs, io, path::Path, str::FromStr};
+use std::{fmt, fs, io, path::Path, str::FromStr, sync::OnceLock};
 
 use hyper_util::client::proxy::matcher::Matcher;
 
@@ -20,6 +20,8 @@ const MAX_LENGTH: usize = 1_000;
 /// Hosts that are never reached through a proxy, in the syntax of `NO_PROXY`.
 const THIS_MACHINE: &str = "localhost,127.0.0.0/8,::1";
 
+static OF_ADMINISTRATOR: OnceLock<ProxyUrl> = OnceLock::new();
+
 /// Validated address of a proxy: `[http[s]://][USER:PASSWORD@]HOST[:PORT]`. The login is never
 /// printed.
 #[derive(Clone, PartialEq, Eq)]
@@ -34,8 +36,18 @@ pub struct ProxyUrl {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Proxy {
     pub url: ProxyUrl,
-    /// The environment variable that names it; `None` if it is the user's setting.
-    pub variable: Option<&'static str>,
+    pub source: ProxySource,
+}
+
+/// The place that names a proxy. The first one that does is used.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ProxySource {
+    User,
+    /// The settings file of the computer.
+    Administrator,
+    Variable(&'static str),
+    /// The network settings of Windows or macOS.
+    System,
 }
 
 impl ProxyUrl {
@@ -50,6 +62,12 @@ impl ProxyUrl {
             Some(login) => format!("{}://{login}@{}", self.scheme, self.authority),
             None => self.to_string(),
         }
+    }
+
+    /// Makes this the administrator's proxy for the whole process. Call it before the first node
+    /// starts; later calls change nothing.
+    pub fn set_as_default(&self) {
+        OF_ADMINISTRATOR.get_or_init(|| self.clone());
     }
 
     /// Reads the user's setting; `None` if there is none, or if it can't be read.
@@ -103,21 +121,26 @@ impl FromStr for ProxyUrl {
 impl Proxy {
     /// Returns the proxy for `relay`; `None` if the relay is reached directly.
     pub(crate) fn for_relay(relay: &RelayUrl, setting: Option<&ProxyUrl>) -> Option<Self> {
-        Self::choose(relay, setting, |name| std::env::var(name).ok())
+        let settings =
+            [(setting, ProxySource::User), (OF_ADMINISTRATOR.get(), ProxySource::Administrator)];
+        let setting =
+            settings.into_iter().find_map(|(url, source)| Some(Self { url: url?.clone(), source }));
+        Self::choose(relay, setting, |name| std::env::var(name).ok(), &Matcher::from_system())
     }
 
-    /// Chooses the user's setting, or else the first variable that names an HTTP proxy. `NO_PROXY`
-    /// applies only to variables.
+    /// Chooses the setting, or else the first variable that names an HTTP proxy, or else the
+    /// system's proxy. `NO_PROXY` doesn't apply to the setting.
     fn choose(
         relay: &RelayUrl,
-        setting: Option<&ProxyUrl>,
+        setting: Option<Self>,
         variable: impl Fn(&str) -> Option<String>,
+        system: &Matcher,
     ) -> Option<Self> {
         if is_listed(relay, THIS_MACHINE) {
             return None;
         }
-        if let Some(url) = setting {
-            return Some(Self { url: url.clone(), variable: None });
+        if setting.is_some() {
+            return setting;
         }
         let mut exceptions = ["NO_PROXY", "no_proxy"].into_iter().filter_map(&variable);
         if exceptions.any(|it| is_listed(relay, &it)) {
@@ -127,9 +150,18 @@ impl Proxy {
         // without encryption.
         let plain = ["HTTP_PROXY", "http_proxy"].into_iter().filter(|_| relay.is_unencrypted());
         let mut names = plain.chain(["HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"]);
-        names.find_map(|name| {
-            Some(Self { url: variable(name)?.parse().ok()?, variable: Some(name) })
-        })
+        let of_variable = names.find_map(|name| {
+            Some(Self { url: variable(name)?.parse().ok()?, source: ProxySource::Variable(name) })
+        });
+        of_variable.or_else(|| Self::of_system(relay, system))
+    }
+
+    fn of_system(relay: &RelayUrl, system: &Matcher) -> Option<Self> {
+        let proxy = system.intercept(&relay.as_str().parse().ok()?)?;
+        // On Windows, `https=HOST` is a plain proxy for HTTPS, but the library returns `https://HOST`.
+        let is_http = matches!(proxy.uri().scheme_str(), Some("http" | "https"));
+        let authority = proxy.uri().authority().filter(|_| is_http)?;
+        Some(Self { url: authority.as_str().parse().ok()?, source: ProxySource::System })
     }
 }
 
@@ -145,31 +177,42 @@ fn is_listed(relay: &RelayUrl, hosts: &str) -> bool {
 mod tests {
     use super::*;
 
-    /// Returns the proxy for `relay` and its variable, with `environment` as `NAME=VALUE` separated
-    /// by spaces.
+    /// Returns the proxy for `relay` and its source, with `environment` as `NAME=VALUE` separated
+    /// by spaces. `system` and `system_exceptions` in it stand for the system's settings.
     fn chosen(relay: &str, setting: Option<&str>, environment: &str) -> String {
         let variable = |name: &str| {
             let mut pairs = environment.split(' ').filter_map(|it| it.split_once('='));
             pairs.find(|(key, _)| *key == name).map(|(_, value)| value.to_owned())
         };
-        let setting: Option<ProxyUrl> = setting.map(|it| it.parse().unwrap());
-        match Proxy::choose(&relay.parse().unwrap(), setting.as_ref(), variable) {
-            Some(it) => format!("{} {}", it.url, it.variable.unwrap_or("setting")),
+        let system = Matcher::builder()
+            .all(variable("system").unwrap_or_default())
+            .no(variable("system_exceptions").unwrap_or_default());
+        let setting =
+            setting.map(|it| Proxy { url: it.parse().unwrap(), source: ProxySource::User });
+        match Proxy::choose(&relay.parse().unwrap(), setting, variable, &system.build_lossy()) {
+            Some(Proxy { url, source: ProxySource::Variable(name) }) => format!("{url} {name}"),
+            Some(Proxy { url, source }) => format!("{url} {source:?}"),
             None => "direct".to_owned(),
         }
     }
 
     #[test]
-    fn the_setting_comes_first_then_the_variable_for_the_scheme() {
+    fn the_setting_comes_first_then_the_variable_for_the_scheme_and_then_the_system() {
         let secure = "https://relay.example.org";
         let plain = "http://10.1.2.3:3340";
-        let both = "HTTP_PROXY=a:1 https_proxy=http://b:2/";
-        assert_eq!(chosen(secure, Some("c:3"), both), "http://c:3 setting");
-        assert_eq!(chosen(secure, None, both), "http://b:2 https_proxy");
-        assert_eq!(chosen(plain, None, both), "http://a:1 HTTP_PROXY");
+        let all = "HTTP_PROXY=a:1 https_proxy=http://b:2/ system=f:6";
+        assert_eq!(chosen(secure, Some("c:3"), all), "http://c:3 User");
+        assert_eq!(chosen(secure, None, all), "http://b:2 https_proxy");
+        assert_eq!(chosen(plain, None, all), "http://a:1 HTTP_PROXY");
         assert_eq!(chosen(plain, None, "HTTPS_PROXY=b:2"), "http://b:2 HTTPS_PROXY");
         assert_eq!(chosen(secure, None, "HTTPS_PROXY= ALL_PROXY=d:4"), "http://d:4 ALL_PROXY");
         assert_eq!(chosen(secure, None, "HTTP_PROXY=a:1 ALL_PROXY=socks5://e:5"), "direct");
+        for system in ["system=f:6", "system=https://f:6/"] {
+            assert_eq!(chosen(secure, None, system), "http://f:6 System");
+        }
+        for system in ["system=socks5://f:6", "system=f:6 system_exceptions=example.org"] {
+            assert_eq!(chosen(secure, None, system), "direct");
+        }
     }
 
     #[test]

@@ -17,7 +17,7 @@ use tokio::{
     time::{sleep, timeout},
 };
 
-use super::{NetworkHealth, NetworkPolicy, network_policy};
+use super::{NetworkHealth, NetworkPolicy, keep_alive, network_policy};
 use crate::{
     format::{address::NetworkMode, randomness, relay::RelayUrl},
     transport::net::{Proxy, RelayProblem, RelayStatus},
@@ -109,7 +109,7 @@ fn public_problem_of(err: &ConnectError, proxy: Option<&Proxy>) -> RelayProblem 
         RelayProblem::NotARelay if matches!(err, ConnectError::Tls { .. }) => {
             RelayProblem::Connection
         }
-        RelayProblem::NotARelay | RelayProblem::Token => RelayProblem::Version,
+        RelayProblem::NotARelay | RelayProblem::Token => RelayProblem::Refused,
         problem @ (RelayProblem::Forbidden
         | RelayProblem::Name
         | RelayProblem::ProxyName
@@ -118,6 +118,8 @@ fn public_problem_of(err: &ConnectError, proxy: Option<&Proxy>) -> RelayProblem 
         | RelayProblem::ProxyRefused
         | RelayProblem::Connection
         | RelayProblem::Certificate
+        | RelayProblem::Refused
+        | RelayProblem::Unavailable
         | RelayProblem::Version) => problem,
     }
 }
@@ -141,9 +143,23 @@ fn problem_of(err: &ConnectError, proxy: Option<&Proxy>) -> RelayProblem {
     } = err
     {
         RelayProblem::Token
+    } else if matches!(err, ConnectError::NoCommonProtocolVersion { .. }) {
+        RelayProblem::Version
     } else {
-        RelayProblem::NotARelay
+        match http_status(err) {
+            Some(401 | 403) => RelayProblem::Refused,
+            Some(408 | 429 | 500..) => RelayProblem::Unavailable,
+            _ => RelayProblem::NotARelay,
+        }
     }
+}
+
+/// Returns the status with which the server has declined to open a WebSocket.
+fn http_status(err: &ConnectError) -> Option<u16> {
+    use tokio_websockets::{Error::Upgrade, upgrade::Error::DidNotSwitchProtocols};
+    let ConnectError::Websocket { source, .. } = err else { return None };
+    let Upgrade(DidNotSwitchProtocols(status)) = source.downcast_ref()? else { return None };
+    Some(*status)
 }
 
 fn dial_problem(err: &DialError, proxy: Option<&Proxy>) -> RelayProblem {
@@ -178,15 +194,22 @@ pub(super) async fn watch_relay(
             sleep(FIRST_CHECK_AFTER).await;
             let mut checks = 0_usize;
             while let Some(check) = check_relay(&policy).await {
-                report(check.problem.map_or(RelayStatus::Connecting, RelayStatus::Failed));
-                if check.problem.is_none() {
-                    reconnect(&endpoint, &policy).await;
-                }
+                report(check.problem.map_or(RelayStatus::Connected, RelayStatus::Failed));
                 let lacks_name =
                     matches!(check.problem, Some(RelayProblem::Name | RelayProblem::ProxyName));
                 let quick = if lacks_name { NAME_CHECK_INTERVAL } else { CHECK_INTERVAL };
                 checks = checks.saturating_add(1);
-                sleep(if checks < QUICK_CHECKS { quick } else { IDLE_CHECK_INTERVAL }).await;
+                let pause = if checks < QUICK_CHECKS { quick } else { IDLE_CHECK_INTERVAL };
+                if let (None, Ok(relay)) = (check.problem, check.relay.as_str().parse()) {
+                    // iroh takes a relay as its home only if a probe returns within three seconds.
+                    probe_all(&endpoint, &policy).await;
+                    drop(
+                        timeout(pause, keep_alive::stay_connected(endpoint.clone(), vec![relay]))
+                            .await,
+                    );
+                } else {
+                    sleep(pause).await;
+                }
             }
         };
         tokio::select! {
@@ -249,14 +272,6 @@ async fn probe_all(endpoint: &Endpoint, policy: &NetworkPolicy) {
     }
 }
 
-/// Lets `endpoint` try the relays again with the current name servers. iroh reads those only when
-/// an interface changes, which can be before the system has set them.
-async fn reconnect(endpoint: &Endpoint, policy: &NetworkPolicy) {
-    let Ok(resolver) = endpoint.dns_resolver() else { return };
-    resolver.reset();
-    probe_all(endpoint, policy).await;
-}
-
 #[cfg(test)]
 mod tests {
     use std::{
@@ -310,9 +325,20 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_public_relay_that_refuses_the_protocol_asks_for_an_update() {
+    async fn only_a_relay_without_a_common_protocol_asks_for_an_update() {
+        for (status, expected) in [
+            (403, RelayProblem::Refused),
+            (426, RelayProblem::Version),
+            (429, RelayProblem::Unavailable),
+            (503, RelayProblem::Unavailable),
+        ] {
+            assert_eq!(problem(&format!("http://{}", server(status)), None).await, Some(expected));
+        }
+        // These stand in for public relays.
         for (relay, expected) in [
-            (format!("http://{}", server(400)), RelayProblem::Version),
+            (format!("http://{}", server(426)), RelayProblem::Version),
+            (format!("http://{}", server(503)), RelayProblem::Unavailable),
+            (format!("http://{}", server(400)), RelayProblem::Refused),
             (format!("https://{}", server(400)), RelayProblem::Connection),
             (format!("http://{CLOSED}"), RelayProblem::Connection),
         ] {

@@ -67,8 +67,11 @@ pub enum RelayProblem {
     Certificate,
     /// The relay denies access.
     Token,
-    /// A public relay answers, but turns this program away. They serve only recent versions of
-    /// iroh.
+    /// The relay, or a firewall before it, refuses the connection without asking for a token.
+    Refused,
+    /// The relay reports an overload or a fault of its own.
+    Unavailable,
+    /// The relay and this program have no version of the protocol in common.
     Version,
 }
 
@@ -80,7 +83,7 @@ impl RelayProblem {
             Self::ProxyUnreachable | Self::ProxyLogin | Self::ProxyRefused => RelayStep::Proxy,
             Self::Connection | Self::NotARelay => RelayStep::Connection,
             Self::Certificate => RelayStep::Certificate,
-            Self::Token | Self::Version => RelayStep::Token,
+            Self::Token | Self::Refused | Self::Unavailable | Self::Version => RelayStep::Token,
         }
     }
 }

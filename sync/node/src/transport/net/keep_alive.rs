@@ -1,4 +1,5 @@
-//! Keeps a device reachable at the relays that its team is leaving.
+//! Keeps a device reachable at relays that aren't its home: those that its team is leaving, and one
+//! that answers iroh's probe too slowly.
 //!
 //! iroh stays connected only to its home relay, and leaves any other a minute after it last sent
 //! something there. So the device regularly dials a key that no device has.
@@ -20,7 +21,7 @@ const DIAL_INTERVAL: Duration = Duration::from_secs(40);
 pub(super) async fn stay_connected(endpoint: Endpoint, relays: Vec<RelayUrl>) {
     let unused_key = match randomness::random_bytes() {
         Ok(bytes) => SecretKey::from_bytes(&bytes).public(),
-        Err(err) => return tracing::warn!(%err, "the old relay can't be kept connected"),
+        Err(err) => return tracing::warn!(%err, "a relay can't be kept connected"),
     };
     let target =
         EndpointAddr::new(unused_key).with_addrs(relays.into_iter().map(TransportAddr::Relay));
