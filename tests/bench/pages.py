@@ -67,16 +67,22 @@ class Window:
         self.wait_for("frame ")
         return self.cost()
 
-    def visit_pages(self) -> Iterator[tuple[str, Frames]]:
+    def choose(self, name: str) -> list[list[str]]:
+        """Opens an entry of the palette, and returns the frames that follow."""
+        for keys in (("key", "ctrl+k"), ("type", name)):
+            xdotool(*keys)
+            self.read_frames()
+        xdotool("key", "Return")
+        return self.read_frames()
+
+    def visit_pages(self, organisation: str | None) -> Iterator[tuple[str, Frames]]:
+        """With several organisations the window starts in none, so `organisation` names one."""
         xdotool("search", "--sync", "--onlyvisible", "--name", "Muster", "windowfocus", "--sync", "mousemove", 700, 400)
         self.read_frames()
+        if organisation:
+            self.choose(organisation)
         for page in PAGES:
-            xdotool("key", "ctrl+k")
-            self.read_frames()
-            xdotool("type", page)
-            self.read_frames()
-            xdotool("key", "Return")
-            opening = self.read_frames()
+            opening = self.choose(page)
             xdotool("click", "--repeat", TURNS_OF_WHEEL, "--delay", 60, 5)
             scrolling = self.read_frames()
             shown = {name for name, _ in scrolling}

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Times every command and page on small and large inputs, and prints the table of the README.
+"""Times every command and page on small and large inputs, and prints the table of docs/benchmark.md.
 
 It needs Linux, GNU time, Xvfb, xdotool and LibreOffice. `tests/bench/run.sh` builds the programs and starts it.
 """
@@ -19,7 +19,7 @@ from pathlib import Path
 import commands
 import inputs
 from pages import Frames, Window
-from program import Cost, Device, Failed, copy_folder, measure
+from program import Cost, Device, copy_folder, measure
 
 # A ratio of smaller figures says more about the clock than about Muster.
 LEAST_SECONDS = 0.05
@@ -78,7 +78,8 @@ def time_pages(results: Results, name: str, built: Path, programs: dict[str, Pat
             results.costs[release, name, "the window's start"] = window.start()
             # Only this release prints the time of a frame.
             if release == CURRENT:
-                results.frames |= {(name, page): frames for page, frames in window.visit_pages()}
+                organisation = "Client 1" if len(device.read("org", "list")["workspaces"]) > 1 else None
+                results.frames |= {(name, page): frames for page, frames in window.visit_pages(organisation)}
         finally:
             window.close()
 

@@ -299,6 +299,7 @@ pub struct TableReader<'a> {
     file: &'a TableFile,
     framework: &'a Framework,
     known: &'a [KnownPerson],
+    name_index: people::NameIndex,
     /// The word before the number of a submission without a name, such as “Response”.
     unnamed: &'a str,
     questions: IdIndex<'a>,
@@ -317,7 +318,8 @@ impl<'a> TableReader<'a> {
     ) -> Self {
         let questions = IdIndex::new(framework);
         let groups = IdIndex::of_groups(framework);
-        Self { file, framework, known, unnamed, questions, groups, own_rows: &[] }
+        let name_index = people::NameIndex::new(known);
+        Self { file, framework, known, name_index, unnamed, questions, groups, own_rows: &[] }
     }
 
     /// Returns the reader for a framework that was made from the table's `own` questions.

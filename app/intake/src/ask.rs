@@ -47,7 +47,10 @@ use muster_system::{
 use serde::Serialize;
 
 use self::{outbox::OutgoingFile, request::RequestContext};
-use crate::{form, mail::outgoing::OutgoingMail, response::sender::is_address};
+use crate::{
+    form, mail::outgoing::OutgoingMail, response::sender::is_address,
+    status::request::overdue_actions,
+};
 
 /// Asks members for their answers. Muster only writes the files; the user sends them.
 #[derive(Debug)]
@@ -300,6 +303,7 @@ impl Ask {
             review: &self.review,
             framework,
             requests,
+            overdue: &[],
             today: local_time::local_day(self.now),
         }
     }
@@ -330,6 +334,8 @@ impl Ask {
         let mut missing = participation::missing(workspace, review, framework);
         missing.retain(|it| self.members.iter().any(|(member, _)| *member == it.member.id));
         let context = self.context(framework, requests);
+        let overdue = overdue_actions(workspace, review, context.today);
+        let context = RequestContext { overdue: &overdue, ..context };
         let members: Vec<MemberId> = self.members.iter().map(|&(member, _)| member).collect();
         if self.purpose == AskPurpose::Thanks {
             return Ok(outbox::compose_thanks(context, &members, sync_files));

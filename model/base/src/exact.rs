@@ -423,11 +423,11 @@ impl Sum for Exact {
 
 /// Converts a fraction with a positive denominator to a number in small form, if it fits.
 pub fn from_fraction(numerator: i128, denominator: i128) -> Option<Exact> {
-    let divisor = if denominator == 1 {
-        1
-    } else {
-        greatest_common_divisor(numerator.checked_abs()?, denominator)
-    };
+    // Most numbers are whole, and a division of this width is slow.
+    if denominator == 1 {
+        return i64::try_from(numerator).ok().map(Exact::whole);
+    }
+    let divisor = greatest_common_divisor(numerator.checked_abs()?, denominator);
     let numerator = numerator.checked_div(divisor)?;
     let denominator = denominator.checked_div(divisor)?;
     Some(Exact(ExactForm::Small(i64::try_from(numerator).ok()?, i64::try_from(denominator).ok()?)))

@@ -163,6 +163,12 @@ impl Framework {
         rest.iter().try_fold(top, |node, position| node.children.get(*position))
     }
 
+    /// Returns the dimension that contains the node `id`, with its index.
+    pub fn dimension_of(&self, id: &NodeId) -> Option<(usize, &Node)> {
+        let index = *self.paths.get(id)?.first()?;
+        Some((index, self.dimensions().get(index)?))
+    }
+
     /// Returns the number of nodes above the node called `id`.
     pub fn depth(&self, id: &NodeId) -> Option<usize> {
         self.paths.get(id)?.len().checked_sub(1)

@@ -1,6 +1,6 @@
 //! Asking is a conversation: a form for all, true states, and three texts.
 
-use std::{fs, sync::Arc};
+use std::{collections::BTreeMap, fs, sync::Arc};
 
 use muster_core::{
     collect::contact::{ContactState, ContactStatus},
@@ -55,14 +55,19 @@ fn mark_as_sent(device: &Device, name: &str) {
 
 /// Asks `name` by email, whatever their way was, and returns the text.
 pub(crate) fn ask_by_email(device: &Device, name: &str, opening: Option<&str>) -> String {
+    let case = Ask { opening: opening.map(str::to_owned), ..emails_to(device, &[name]) };
+    device.run_case(&case).unwrap().facts.files.remove(0).mail.unwrap().text.body
+}
+
+fn emails_to(device: &Device, names: &[&str]) -> Ask {
     let synced = device.snapshot();
     let review = device.review();
-    let case = Ask {
+    Ask {
         workspace: Arc::clone(&synced.workspace),
         framework: Arc::clone(synced.workspace.framework_of(&review).unwrap()),
         review,
-        members: vec![(device.member(name), None)],
-        opening: opening.map(str::to_owned),
+        members: names.iter().map(|it| (device.member(it), None)).collect(),
+        opening: None,
         book: request_book(device),
         purpose: AskPurpose::AnswersByMail,
         tracks_opening: false,
@@ -70,8 +75,26 @@ pub(crate) fn ask_by_email(device: &Device, name: &str, opening: Option<&str>) -
         overwrite: Overwrite::Never,
         language: Locale::English,
         now: clock::now(),
+    }
+}
+
+#[test]
+fn more_requests_list_the_findings_no_more_often() {
+    let (folder, ana) = crate::support::devices::start_review("five-dimensions");
+    let names = ["Ida Berg", "Omar Said", "Li Na"];
+    for name in names {
+        ana.ok(&["member", "add", name, "--area", "it"]);
+    }
+    ana.ok(&["ask", "--out", folder.path().join("first").to_str().unwrap()]);
+    let lists = |names: &[&str]| {
+        let target = AskTarget::Mails(folder.path().join(names.len().to_string()));
+        let case = Ask { target, ..emails_to(&ana, names) };
+        let write = || case.write_files(Arc::clone(&case.book), &BTreeMap::new()).unwrap();
+        let (written, work) = muster_base::work::measure(write);
+        assert_eq!(written.files.iter().filter(|it| it.mail.is_some()).count(), names.len());
+        work.finding_lists
     };
-    device.run_case(&case).unwrap().facts.files.remove(0).mail.unwrap().text.body
+    assert_eq!(lists(&names), lists(&names[..1]));
 }
 
 fn import(device: &Device, mail: &str) {

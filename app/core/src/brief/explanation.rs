@@ -408,7 +408,7 @@ fn dimensions_of<'a, 'q>(
     questions: impl Iterator<Item = &'q NodeId>,
 ) -> Vec<&'a Node> {
     let mut counts: Vec<(&Node, usize)> = Vec::new();
-    for (_, dimension) in questions.filter_map(|it| labels::dimension_of(framework, it)) {
+    for (_, dimension) in questions.filter_map(|it| framework.dimension_of(it)) {
         match counts.iter_mut().find(|(known, _)| known.id == dimension.id) {
             Some((_, count)) => *count += 1,
             None => counts.push((dimension, 1)),

@@ -93,7 +93,7 @@ impl ConflictCase {
         let review: &Review = workspace.reviews.get(&conflict.review)?;
         let framework = workspace.framework_of(review)?;
         let node = framework.node(&conflict.question)?;
-        let dimension = labels::dimension_of(framework, &conflict.question);
+        let dimension = framework.dimension_of(&conflict.question);
         let dimension = dimension.map_or("", |(_, it)| framework.localized(&it.text));
         let (member, explanation, page) = match conflict.subject {
             ConflictSubject::Answer(member) if Some(member) == workspace.me => {

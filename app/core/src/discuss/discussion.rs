@@ -273,7 +273,7 @@ pub fn others_to_ask(
     review: &Review,
     question: &NodeId,
 ) -> Vec<Assign> {
-    let dimension = |id: &NodeId| labels::dimension_of(framework, id).map(|(position, _)| position);
+    let dimension = |id: &NodeId| framework.dimension_of(id).map(|(position, _)| position);
     let mut unrated = workspace.stakes(review);
     unrated.retain(|(id, stake)| {
         (stake.is_unrated() || *stake == Stake::EarlierJudgement)

@@ -1,6 +1,9 @@
 //! Matching the people of a table with members: by address, and then by name.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use muster_base::{
     language::COMMON_WORDS,
@@ -91,6 +94,22 @@ fn words_of_name(name: &str) -> BTreeSet<String> {
     words(name).map(spell_out).collect()
 }
 
+/// What is known about names, which a table repeats in every row.
+#[derive(Debug)]
+pub(super) struct NameIndex {
+    /// The [`words_of_name`] of each known person.
+    words: Vec<BTreeSet<String>>,
+    /// The index of the known person for each name that was looked up.
+    found: RefCell<BTreeMap<String, Option<(usize, PersonMatch)>>>,
+}
+
+impl NameIndex {
+    pub(super) fn new(known: &[KnownPerson]) -> Self {
+        let words = known.iter().map(|it| words_of_name(&it.name)).collect();
+        Self { words, found: RefCell::default() }
+    }
+}
+
 impl TableReader<'_> {
     pub(super) fn knows(&self, name: &str) -> bool {
         self.find_by_name(name).is_some()
@@ -99,20 +118,26 @@ impl TableReader<'_> {
     /// Returns the only member with this name, in any order of its words, or else with a longer or
     /// shorter form of it.
     pub(super) fn find_by_name(&self, name: &str) -> Option<(&KnownPerson, PersonMatch)> {
-        if let Some(known) = self.known.iter().find(|it| is_same_name(&it.name, name)) {
-            return Some((known, PersonMatch::Certain));
+        let mut found = self.name_index.found.borrow_mut();
+        let (index, how) =
+            (*found.entry(name.to_owned()).or_insert_with(|| self.search_name(name)))?;
+        Some((self.known.get(index)?, how))
+    }
+
+    fn search_name(&self, name: &str) -> Option<(usize, PersonMatch)> {
+        if let Some(index) = self.known.iter().position(|it| is_same_name(&it.name, name)) {
+            return Some((index, PersonMatch::Certain));
         }
         let given = words_of_name(name.split('@').next()?);
-        let mut similar = self.known.iter().filter_map(|known| {
-            let own = words_of_name(&known.name);
+        let mut similar = self.name_index.words.iter().enumerate().filter_map(|(index, own)| {
             let is_longer =
                 own.len() > 1 && own.is_subset(&given) && !name.contains(char::is_numeric);
-            let found = if own == given && !is_address(name) {
+            let found = if *own == given && !is_address(name) {
                 PersonMatch::Certain
             } else {
                 PersonMatch::Likely
             };
-            (!given.is_empty() && given.is_subset(&own) || is_longer).then_some((known, found))
+            (!given.is_empty() && given.is_subset(own) || is_longer).then_some((index, found))
         });
         similar.next().filter(|_| similar.next().is_none())
     }

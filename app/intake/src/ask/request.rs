@@ -13,8 +13,11 @@ use muster_core::{
     text::{duration, i18n::tr, labels, promise, versions::with_download_address},
 };
 use muster_formats::answers::sheet::{QuestionnaireTexts, write_questionnaire};
-use muster_model::snapshot::{
-    Phase, Review, Workspace, last_answers::LastAnswerStatus, progress::required_questions,
+use muster_model::{
+    content::action::Action,
+    snapshot::{
+        Phase, Review, Workspace, last_answers::LastAnswerStatus, progress::required_questions,
+    },
 };
 use muster_scoring::{
     answer::{AnswerRoute, AnswerValue},
@@ -45,6 +48,8 @@ pub struct RequestContext<'a> {
     pub framework: &'a Arc<Framework>,
     /// Codes and addresses. The requests must have been recorded.
     pub requests: &'a RequestBook,
+    /// The overdue actions of all people.
+    pub overdue: &'a [&'a Action],
     pub today: Date,
 }
 
@@ -275,7 +280,7 @@ pub(crate) fn write_questions(
     let mut dimension = None;
     for question in questions {
         let question_dimension =
-            labels::dimension_of(framework, &question.id).map(|(_, dimension)| dimension);
+            framework.dimension_of(&question.id).map(|(_, dimension)| dimension);
         // The closing question is about everything, whichever dimension lists it.
         if question_dimension.map(|it| &it.id) != dimension
             && !framework.is_closing_question(&question.id)

@@ -92,9 +92,8 @@ pub fn overdue_actions<'a>(
 
 /// Returns the paragraph that reminds `member` of their overdue actions in a request for answers.
 pub(crate) fn describe_overdue(context: &RequestContext<'_>, member: MemberId) -> Option<String> {
-    let mut overdue = overdue_actions(context.workspace, context.review, context.today);
-    overdue.retain(|it| it.is_assigned_to(Some(member)));
-    let titles: Vec<String> = overdue.iter().map(|it| overdue_line(&it.title)).collect();
+    let overdue = context.overdue.iter().filter(|it| it.is_assigned_to(Some(member)));
+    let titles: Vec<String> = overdue.map(|it| overdue_line(&it.title)).collect();
     (!titles.is_empty()).then(|| format!("{}\n{}", tr!("ask-overdue"), titles.join("\n")))
 }
 

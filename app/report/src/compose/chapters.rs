@@ -92,7 +92,7 @@ fn name_steps(brief: &Brief, is_wanted: impl Fn(&NodeId) -> bool) -> Option<Stri
 }
 
 fn is_part_of(facts: &ReportFacts, node: &NodeId, dimension: &NodeId) -> bool {
-    labels::dimension_of(&facts.full_framework, node).is_some_and(|(_, it)| it.id == *dimension)
+    facts.full_framework.dimension_of(node).is_some_and(|(_, it)| it.id == *dimension)
 }
 
 /// States the score with its tier, the earlier score and the target. The earlier one has no

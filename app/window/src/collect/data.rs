@@ -123,7 +123,7 @@ impl CollectContext<'_> {
         let assigned: BTreeSet<&NodeId> = assigned.map(|it| &it.id).collect();
         let mut rest = required_questions(framework, &review.questions(framework));
         rest.retain(|it| !assigned.contains(&it.id));
-        let dimensions = rest.iter().filter_map(|it| labels::dimension_of(framework, &it.id));
+        let dimensions = rest.iter().filter_map(|it| framework.dimension_of(&it.id));
         let mut titles: Vec<&str> = dimensions.map(|(_, it)| framework.short_title(it)).collect();
         titles.dedup();
         if rest.is_empty() {

@@ -1,6 +1,7 @@
 //! The open findings on Result, and the gaps that have none. Only Plan edits them.
 
 use egui::Ui;
+use muster_base::ids::Name;
 use muster_core::{
     brief::page::{OpenItem, PageParagraph},
     text::{i18n::tr, labels},
@@ -8,7 +9,11 @@ use muster_core::{
 
 use super::{PageState, ResultPage};
 use crate::{
-    page::{PageContext, levels::severity_colors},
+    page::{
+        PageContext,
+        levels::severity_colors,
+        long_list::{LongList, RowNeed},
+    },
     route::Route,
     theme,
     widgets::{layout, status, table, text},
@@ -26,21 +31,27 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &Result
         brief.plan.count_findings()
     };
     text::heading(ui, &heading);
+    let open = &brief.page.open;
+    let findings = open.iter().filter_map(|it| Some((it.finding.as_ref()?, it)));
+    let mut draw = |ui: &mut Ui, id: &Name, item: &OpenItem| {
+        layout::rule(ui);
+        let name = format!("{}: {}", tr!("brief-finding"), item.title);
+        layout::keyed(ui, id, |ui| {
+            if page.is_overtaken {
+                ui.add_space(theme::XS);
+                ui.horizontal(|ui| draw_row(ui, item));
+                ui.add_space(theme::XS);
+            } else if layout::row_button(ui, &name, false, |ui| draw_row(ui, item)).clicked() {
+                cx.route(Route::Finding(id.clone()));
+            }
+        });
+    };
     layout::stack(ui, 0.0, |ui| {
-        for item in &brief.page.open {
-            let Some(id) = &item.finding else { continue };
-            layout::rule(ui);
-            let name = format!("{}: {}", tr!("brief-finding"), item.title);
-            layout::keyed(ui, id, |ui| {
-                if page.is_overtaken {
-                    ui.add_space(theme::XS);
-                    ui.horizontal(|ui| draw_row(ui, item));
-                    ui.add_space(theme::XS);
-                } else if layout::row_button(ui, &name, false, |ui| draw_row(ui, item)).clicked() {
-                    cx.route(Route::Finding(id.clone()));
-                }
-            });
-        }
+        LongList::show(ui, "findings", findings.clone().count(), |ui, list| {
+            for (id, item) in findings {
+                list.row(ui, RowNeed::InView, |ui| draw(ui, id, item));
+            }
+        });
     });
     let revisions = brief.revisions();
     let revisions = revisions.iter().filter(|_| page.is_overtaken).map(PageParagraph::to_line);

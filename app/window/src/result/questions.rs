@@ -66,7 +66,7 @@ impl QuestionsState {
 
     /// Unfolds the dimension of `question`, with that question in detail.
     pub(super) fn show_question(&mut self, framework: &Framework, question: &NodeId) {
-        if let Some((_, dimension)) = labels::dimension_of(framework, question) {
+        if let Some((_, dimension)) = framework.dimension_of(question) {
             self.unfold(&dimension.id, Some(question));
         }
     }

@@ -176,11 +176,13 @@ impl Review {
         let Some(scale) = scale.filter(|_| self.check_of(question).is_none()) else {
             return Vec::new();
         };
-        let choices = self.choices(framework, scale, question);
         let mut critics = self.earlier_choices(scale, question);
-        critics.retain(|&(member, last)| {
-            is_weak(scale, last) && choices.iter().all(|&(by, _)| by != member)
-        });
+        critics.retain(|&(_, last)| is_weak(scale, last));
+        if !critics.is_empty() {
+            let choices = self.choices(framework, scale, question);
+            let present: BTreeSet<MemberId> = choices.into_iter().map(|(by, _)| by).collect();
+            critics.retain(|(member, _)| !present.contains(member));
+        }
         critics.into_iter().map(|(member, _)| member).collect()
     }
 

@@ -153,11 +153,6 @@ pub fn tier(tier: Option<&Tier>) -> String {
     tier.map_or(tr!("results-not-determined"), |it| &it.name).to_owned()
 }
 
-/// Returns the dimension that contains `question`, with its index.
-pub fn dimension_of<'a>(framework: &'a Framework, question: &NodeId) -> Option<(usize, &'a Node)> {
-    framework.dimensions().iter().enumerate().find(|(_, it)| it.contains(question))
-}
-
 /// Returns whether the levels of `question` are known by their labels, such as “Not met”, and not
 /// by numbers.
 pub fn has_named_levels(framework: &Framework, question: &Node) -> bool {

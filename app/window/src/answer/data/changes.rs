@@ -63,7 +63,7 @@ impl Changes {
         if rows.len() > MAX_ROWS_WITHOUT_HEADINGS {
             let mut previous = None;
             for row in &mut rows {
-                let Some((index, dimension)) = labels::dimension_of(framework, &row.id) else {
+                let Some((index, dimension)) = framework.dimension_of(&row.id) else {
                     continue;
                 };
                 if previous.replace(index) != Some(index) {

@@ -379,7 +379,7 @@ impl GridCard {
         } else if !missing.is_empty() {
             findings.push(tr!("compare-without-answer-people", n = missing.len()));
         }
-        let (_, dimension) = labels::dimension_of(framework, question)?;
+        let (_, dimension) = framework.dimension_of(question)?;
         Some(Self {
             dimension: framework.localized(&dimension.text).to_owned(),
             text: labels::question_title(framework, node),

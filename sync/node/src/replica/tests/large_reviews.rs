@@ -1,7 +1,8 @@
 //! Reviews whose assignments don't fit into one envelope. Long ids make a few people enough.
 
+use muster_base::{ids::ActionId, work};
 use muster_model::{
-    content::edit::GuestEdit,
+    content::{action::FollowUpKey, edit::GuestEdit},
     review::size::{MAX_PEOPLE, encoded_size},
     snapshot::signing::SignOffProgress,
 };
@@ -129,4 +130,47 @@ fn a_table_with_too_many_people_is_refused_before_anything_is_written() {
     let edits = add_guests(MAX_PEOPLE + 1, |_| Vec::new());
     assert_eq!(refusal(ana.commit_edits(edits, NOW)), Refusal::TooManyPeople);
     assert_eq!(ana.index().count(), before);
+}
+
+#[test]
+fn the_follow_ups_of_a_large_plan_are_one_edit() {
+    let (mut ana, review) = stuck_review();
+    let assessment = ana.snapshot().reviews[&review].assessment;
+    let entries = (0..=255).map(|it| (FollowUpKey::Estimate(ActionId::from_bytes([it; 16])), None));
+    let edit = Edit::FollowUp { assessment, entries: entries.collect() };
+    assert_eq!(ana.commit_edit(edit, NOW).unwrap().len(), 1);
+}
+
+#[test]
+fn the_answers_of_more_guests_are_copied_without_more_folds() {
+    let folds = |guests: usize| {
+        let mut ana = new_workspace();
+        let create = Edit::CreateAssessment {
+            pack: pack(),
+            title: "Security".to_owned(),
+            scope: String::new(),
+        };
+        ana.commit_edit(create, NOW).unwrap();
+        let assessment = *ana.snapshot().assessments.keys().next().unwrap();
+        let question = ana.snapshot().frameworks.values().next().unwrap().questions()[0].id.clone();
+        let review = open(&mut ana, assessment, "First", Vec::new());
+        let mut edits = add_guests(GUESTS, |_| vec![question.clone()]);
+        edits.extend((0..guests).map(|it| {
+            Edit::Guest(GuestEdit::AnswerByName {
+                name: format!("Guest {it}"),
+                review,
+                answers: vec![(question.clone(), Some(Answer::new(AnswerValue::DontKnow)))],
+                route: AnswerRoute::Mail,
+                date: NOW.date(),
+            })
+        }));
+        ana.commit_edits(edits, NOW).unwrap();
+        ana.commit_edits(vec![Edit::Reveal(review), Edit::CloseReview(review)], NOW).unwrap();
+        let old = ana.snapshot();
+        let mut new = new_workspace();
+        let ((), work) = work::measure(|| new.continue_from(&old, NOW).unwrap());
+        assert_eq!(new.snapshot().reviews.len(), 1);
+        work.folds
+    };
+    assert_eq!(folds(GUESTS), folds(2));
 }

@@ -16,7 +16,7 @@ use muster_model::{
     snapshot::Workspace,
 };
 
-use super::{WriteResult, judgement::MAX_SETTINGS, refuse_edit};
+use super::{WriteResult, refuse_edit};
 use crate::replica::{Replica, WriteError};
 
 impl Replica {
@@ -38,9 +38,7 @@ impl Replica {
     pub(super) fn discard_correction(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let assessment = self.snapshot().reviews.get(&review).ok_or(Refusal::NoReview)?.assessment;
         let edits = self.state.views.entries_before_correction(review).unwrap_or_default();
-        for part in edits.chunks(MAX_SETTINGS) {
-            self.write_dossier(assessment, part, now)?;
-        }
+        self.write_dossier_if_any(assessment, &edits, now)?;
         self.write_one(ControlOp::DiscardCorrection { review }, now)
     }
 

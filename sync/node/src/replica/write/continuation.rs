@@ -36,7 +36,7 @@ use muster_scoring::answer::{
     setting::{ReviewSettings, Setting, SettingKey},
 };
 
-use super::{WriteResult, judgement::MAX_SETTINGS, unsent::EditTarget};
+use super::{WriteResult, unsent::EditTarget};
 use crate::replica::{Replica, WriteError};
 
 /// Most levels in one edit.
@@ -200,6 +200,7 @@ impl Copier<'_> {
     fn copy_levels(&mut self, original: &Review, review: ReviewId) -> Result<(), WriteError> {
         let framework = self.replica.framework_of(review)?;
         let now = self.now;
+        let mut guests = Vec::new();
         for lane in original.lanes.values() {
             let mut levels = Vec::new();
             for (question, state) in lane.counted.iter() {
@@ -214,20 +215,22 @@ impl Copier<'_> {
             if levels.is_empty() {
                 continue;
             }
-            let write = |replica: &mut Replica| {
-                let ids = replica.write_levels(review, &levels, now)?;
-                if lane.submitted.is_some() {
-                    replica.write_submission(review, now)
-                } else {
-                    Ok(ids)
-                }
-            };
             if self.old.me == Some(lane.member) {
-                write(self.replica)?;
+                self.replica.write_levels(review, &levels, now)?;
+                if lane.submitted.is_some() {
+                    self.replica.write_submission(review, now)?;
+                }
             } else {
-                self.replica.write_for_guest(self.people.id(lane.member), now, write)?;
+                guests.push((self.people.id(lane.member), levels, lane.submitted.is_some()));
             }
         }
+        self.replica.prepare_lanes(&guests.iter().map(|it| (it.0, review)).collect(), now)?;
+        self.replica.write_in_batch(&guests, |replica, (guest, levels, _)| {
+            replica.write_for_guest(*guest, now, |it| it.write_levels(review, levels, now))
+        })?;
+        self.replica.write_in_batch(guests.iter().filter(|it| it.2), |replica, (guest, ..)| {
+            replica.write_for_guest(*guest, now, |it| it.write_submission(review, now))
+        })?;
         Ok(())
     }
 
@@ -388,10 +391,8 @@ impl Copier<'_> {
     }
 
     fn copy_plan(&mut self, plan: &ActionPlan, assessment: AssessmentId) -> Result<(), WriteError> {
-        for action in plan.actions.values() {
-            self.copy_action(action.clone(), assessment)?;
-        }
-        let mut edits = Vec::new();
+        let mut edits: Vec<_> =
+            plan.actions.values().flat_map(|it| self.copy_action(it.clone())).collect();
         for (mut key, value) in plan.follow_ups.clone() {
             if matches!(
                 key,
@@ -418,17 +419,16 @@ impl Copier<'_> {
         self.write_dossier(assessment, &edits)
     }
 
-    fn copy_action(&mut self, mut action: Action, assessment: AssessmentId) -> WriteResult {
+    fn copy_action(&self, mut action: Action) -> Vec<DossierEdit> {
         action.review = action.review.and_then(|it| self.reviews.get(&it).copied());
         if let Some(ActionAssignee::Member(id)) = &mut action.owner {
             *id = self.people.id(*id);
         }
         let entries = ActionField::ALL.into_iter().map(|it| action.current_entry(it));
-        let edits: Vec<DossierEdit> = entries
+        entries
             .filter(|it| Action::cleared_entry(it.field()).as_ref() != Some(it))
             .map(|entry| DossierEdit::Plan { action: action.id, entry })
-            .collect();
-        self.replica.write_dossier(assessment, &edits, self.now)
+            .collect()
     }
 
     fn write_settings(
@@ -446,10 +446,7 @@ impl Copier<'_> {
         assessment: AssessmentId,
         edits: &[DossierEdit],
     ) -> Result<(), WriteError> {
-        for part in edits.chunks(MAX_SETTINGS) {
-            self.replica.write_dossier(assessment, part, self.now)?;
-        }
-        Ok(())
+        self.replica.write_dossier_if_any(assessment, edits, self.now).map(drop)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Edits of an assessment's dossier: agreed answers, comments, settings and plans.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{
     ids::{ActionId, AssessmentId, NodeId, ReviewId, StreamId},
@@ -18,7 +18,7 @@ use muster_model::{
 };
 use muster_scoring::answer::{Answer, setting::Setting};
 
-use super::{WriteError, WriteResult, judgement::MAX_SETTINGS, refuse_edit, unsent::EditTarget};
+use super::{WriteError, WriteResult, refuse_edit, unsent::EditTarget};
 use crate::replica::{Audience, Replica};
 
 impl Replica {
@@ -144,12 +144,10 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         self.assessment_framework(assessment)?;
+        // An edit has one value for a key, so the last one counts.
+        let entries = BTreeMap::from_iter(entries);
         let edits: Vec<DossierEdit> = entries.into_iter().map(DossierEdit::FollowUp).collect();
-        let mut ids = Vec::new();
-        for part in edits.chunks(MAX_SETTINGS) {
-            ids.extend(self.write_dossier(assessment, part, now)?);
-        }
-        Ok(ids)
+        self.write_dossier_if_any(assessment, &edits, now)
     }
 
     pub(super) fn comment_action(
@@ -173,7 +171,17 @@ impl Replica {
         )
     }
 
+    pub(super) fn write_dossier_if_any(
+        &mut self,
+        assessment: AssessmentId,
+        edits: &[DossierEdit],
+        now: Timestamp,
+    ) -> WriteResult {
+        if edits.is_empty() { Ok(Vec::new()) } else { self.write_dossier(assessment, edits, now) }
+    }
+
     /// Writes `edits` as one edit of the dossier, or as several if they exceed its limits.
+    /// Automerge reads the whole dossier for each, so callers pass all that they have.
     pub(in crate::replica) fn write_dossier(
         &mut self,
         assessment: AssessmentId,

@@ -151,7 +151,7 @@ impl Replica {
     }
 
     /// Admits the stand-in devices and announces the keys that `lanes` need.
-    fn prepare_lanes(
+    pub(super) fn prepare_lanes(
         &mut self,
         lanes: &BTreeSet<(MemberId, ReviewId)>,
         now: Timestamp,

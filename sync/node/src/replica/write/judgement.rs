@@ -20,10 +20,6 @@ use muster_scoring::{
 use super::WriteResult;
 use crate::replica::{Replica, WriteError};
 
-/// Maximum number of settings in one edit. With the longest texts, more would exceed the size of an
-/// edit.
-pub(in crate::replica) const MAX_SETTINGS: usize = 4;
-
 impl Replica {
     /// Stores the last ratings of the review before `id`, if no signed copy in the same dossier has
     /// them: that review isn't finished, has another edition, or is of format 3.
