@@ -1,7 +1,7 @@
 # Packages for a tag such as v0.5.0 or v0.5.0-rc.1, as a draft of a pre-release that a maintainer
 # publishes. A manual run on a branch does everything except create the draft.
 #
-# "Releasing" in CONTRIBUTING.md says what has never run.
+# "Releasing" in docs/contributing.md says what has never run.
 name: release
 on:
   push:
@@ -60,6 +60,18 @@ jobs:
         run: |
           Start-Process -Wait (Get-Item *-setup.exe) /S
           & "$env:LOCALAPPDATA/Programs/Muster/muster.exe" demo --no-window
+      - name: The system's proxy is used
+        shell: pwsh
+        run: |
+          $settings = 'HKCU:/Software/Microsoft/Windows/CurrentVersion/Internet Settings'
+          $muster = "$env:LOCALAPPDATA/Programs/Muster/muster.exe"
+          & $muster init Harbour --me Ana
+          & $muster --offline config sync https://relay.invalid
+          Set-ItemProperty $settings ProxyServer 'https=127.0.0.1:9'
+          Set-ItemProperty $settings ProxyEnable 1
+          $said = & $muster doctor | Out-String
+          Set-ItemProperty $settings ProxyEnable 0
+          exit [int]($said -notmatch "the system's proxy http://127.0.0.1:9")
 
   macos:
     runs-on: macos-latest
@@ -82,7 +94,26 @@ jobs:
         with: { name: package-macos }
       - run: |
           hdiutil attach -nobrowse ./*.dmg
-          /Volumes/Muster/Muster.app/Contents/MacOS/muster demo --no-window
+          cp -R /Volumes/Muster/Muster.app /Applications
+          echo /Applications/Muster.app/Contents/MacOS >> "$GITHUB_PATH"
+      - run: muster demo --no-window
+      - name: The login entry may read cloud files, and belongs to the bundle
+        run: |
+          muster init Harbour --me Ana
+          muster --offline config sync https://relay.invalid
+          muster config background on
+          entry=~/Library/LaunchAgents/Muster.plist
+          id=$(plutil -extract CFBundleIdentifier raw /Applications/Muster.app/Contents/Info.plist)
+          [ "$(plutil -extract MaterializeDatalessFiles raw "$entry")" = true ]
+          [ "$(plutil -extract AssociatedBundleIdentifiers.0 raw "$entry")" = "$id" ]
+          muster config background off
+      - name: The system's proxy is used
+        run: |
+          service=$(networksetup -listallnetworkservices | sed -n 2p)
+          sudo networksetup -setsecurewebproxy "$service" 127.0.0.1 9
+          muster doctor > said || true
+          sudo networksetup -setsecurewebproxystate "$service" off
+          grep -F "the system's proxy http://127.0.0.1:9" said
 
   publish:
     # The macOS package is included if it could be built. The two jobs that start a package block

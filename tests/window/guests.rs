@@ -96,6 +96,33 @@ fn people_without_muster_are_added_from_a_list_and_asked_in_their_way() {
 }
 
 #[test]
+fn a_mail_link_goes_to_the_system_with_its_whole_text() {
+    let data_folder = tempfile::tempdir().unwrap();
+    let mut window = open_offline(data_folder.path());
+    let (sink, launched) = std::sync::mpsc::sync_channel(8);
+    muster_window::files::launch_into(&window.ctx, sink);
+    create_workspace(&mut window, "Northwind");
+    open_review(&mut window, &["Mara"]);
+    go_to(&mut window, Screen::Collect);
+    enter_people(&mut window, "Ida Berg <ida@example.com>\nOmar Said <omar@example.com>");
+    for control in ["Finance: Ida Berg", "IT: Omar Said", "Add 2 people"] {
+        press(&mut window, control);
+    }
+    wait_for(&mut window, "Ask 2 people");
+    window.state_mut().state_mut().data_dir = Some(data_folder.path().to_owned());
+    press(&mut window, "Ask 2 people");
+    let folder = window.state().state().workspace_folder().unwrap();
+    wait_until(&mut window, |_| folder.join("requests/Omar Said.eml").exists());
+    for control in ["Options", "Apple Mail or other", "New email to Omar Said"] {
+        press(&mut window, control);
+    }
+    wait_for(&mut window, "Open again: Omar Said");
+    let link = launched.try_iter().last().unwrap().display().to_string();
+    assert!(link.starts_with("mailto:omar@example.com?subject="), "{link}");
+    assert_eq!(link.contains("&body="), !cfg!(windows), "{link}");
+}
+
+#[test]
 fn answers_of_a_guest_are_recorded_by_keyboard_and_marked_as_theirs() {
     let test_review = with_guest(Secrecy::Blind).answer(MARA, "leadership.ownership", level(4));
     let (mut window, fake_node) = open_on(Screen::Answer, test_review.node_state());
