@@ -1,4 +1,4 @@
-"""Lists the free text in a bundle that a device can decrypt with all its keys, by sync/PROTOCOL.md and with none of Muster's code.
+"""Lists the free text in a bundle that a device can decrypt with all its keys, by docs/protocol.md and with none of Muster's code.
 
 usage: free_text.py BUNDLE KEY_FILE     The bundle must be for that device, and the key file unprotected.
 """

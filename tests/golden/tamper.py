@@ -6,8 +6,21 @@ usage: tamper.py FOLDER
 import sys
 from pathlib import Path
 
-from verify import D, H, Invalid, issuer_code, read_bundle, read_log, read_operations, read_signing_key
-from verify import verify_bundle, verify_chains, verify_history, verify_record, verify_report
+from verify import (
+    D,
+    H,
+    Invalid,
+    issuer_code,
+    read_bundle,
+    read_log,
+    read_operations,
+    read_signing_key,
+    verify_bundle,
+    verify_chains,
+    verify_history,
+    verify_record,
+    verify_report,
+)
 
 
 def expect_refusal(case, reason, verify, *arguments):

@@ -1,4 +1,4 @@
-"""Verifies golden data by sync/PROTOCOL.md, with none of Muster's code. Comments name the parts of its appendix.
+"""Verifies golden data by docs/protocol.md, with none of Muster's code. Comments name the parts of its appendix.
 
 usage: verify.py FOLDER              The libraries are in requirements.txt.
        verify.py BUNDLE KEY_FILE     Verifies a bundle, and prints the signed copies in it as JSON.

@@ -148,7 +148,7 @@ class Laptop:
 
     def log_in(self):
         if self.login_entry.exists():
-            self.start(shlex.split(re.search("^Exec=(.*)", self.login_entry.read_text(), re.M)[1]), **QUIET)
+            self.start(shlex.split(re.search("^Exec=(.*)", self.login_entry.read_text(), re.MULTILINE)[1]), **QUIET)
 
     def has_nothing_left(self):
         return not self.processes() and not self.login_entry.exists()
@@ -285,7 +285,7 @@ def update_and_remove():
 
 def notifications():
     """Returns the headlines that the notification service has shown, the oldest first."""
-    return re.findall(r"^\tsummary: '(.*)'$", (PLACE / "notifications").read_text(), re.M)
+    return re.findall(r"^\tsummary: '(.*)'$", (PLACE / "notifications").read_text(), re.MULTILINE)
 
 
 def click_notification(laptop, headline, count):

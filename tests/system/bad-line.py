@@ -2,7 +2,15 @@
 """A bad line between two network namespaces, for kernels without netem: every packet takes a while, every so many-th is
 lost, by lot. Usage: bad-line.py NAMESPACE NAMESPACE LOSS_PERCENT DELAY_MS; each gets an interface called `wire`."""
 
-import ctypes, fcntl, heapq, os, random, select, struct, sys, time
+import ctypes
+import fcntl
+import heapq
+import os
+import random
+import select
+import struct
+import sys
+import time
 
 CLONE_NEWNET, TUNSETIFF, IFF_TAP, IFF_NO_PI = 0x40000000, 0x400454CA, 0x0002, 0x1000
 libc = ctypes.CDLL(None, use_errno=True)

@@ -87,7 +87,8 @@ finish_review() {
 echo "installed"
 cp "$package" "$root/tmp/muster.deb"
 # Its libraries come first, so that what is left at the end is the package's own.
-inside apt-get install -y -qq --no-install-recommends $(dpkg-deb -f "$package" Depends | sed 's/([^)]*)//g; s/,//g') >> "$out/apt.txt"
+read -ra depends <<< "$(dpkg-deb -f "$package" Depends | sed 's/([^)]*)//g; s/,//g')"
+inside apt-get install -y -qq --no-install-recommends "${depends[@]}" >> "$out/apt.txt"
 files > "$out/before.txt"
 if [ -n "$previous" ]; then
   cp "$previous" "$root/tmp/previous.deb"

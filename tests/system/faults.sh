@@ -7,7 +7,7 @@
 # FILE is a path in the folder.
 set -uo pipefail
 inputs=$(realpath "${1:?Usage: tests/system/faults.sh FOLDER}") || exit 2
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../.." || exit
 
 tests/system/build.sh || exit 1
 program=$PWD/${CARGO_TARGET_DIR:-target}/debug/muster

@@ -24,7 +24,7 @@ if [ "$(id -u)" = 0 ] && mount -t tmpfs -o size=1m tmpfs "$place/small" 2>/dev/n
   # Room for some more, so that the disk is full in the middle of a change.
   truncate -s -140k "$place/small/filler"
   saved=0
-  long=$(printf '%3000s' | tr ' ' x)
+  long=$(printf '%3000s' '' | tr ' ' x)
   for n in $(seq 1 40); do
     if on small answer staffing.skills 3 --note "number $n: $long" > "$place/out" 2> "$place/err"; then
       saved=$n

@@ -8,7 +8,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 .ci/packages.sh g++
 folder=$(realpath -m "${CARGO_TARGET_DIR:-target}/fuzz") host=$(rustc -vV | sed -n 's/^host: //p')
-[ $# -gt 0 ] || set -- $(basename -s .rs tests/fuzz/targets/*.rs)
+mapfile -t targets < <(basename -s .rs tests/fuzz/targets/*.rs)
+[ $# -gt 0 ] || set -- "${targets[@]}"
 
 # The libraries have the versions that are shipped. With --target, the flags don't apply to build scripts.
 cp Cargo.lock tests/fuzz

@@ -12,7 +12,8 @@ trap 'kill $(jobs -p) 2> /dev/null; wait; rm -rf "$work"' EXIT
 mara=("$muster" --data-dir "$work/demo/mara" --offline)
 Xvfb -displayfd 5 -screen 0 1280x800x24 -nolisten tcp -noreset 5> "$work/display" > /dev/null 2>&1 &
 until [ -s "$work/display" ]; do sleep 0.1; done
-export DISPLAY=:$(cat "$work/display")
+DISPLAY=:$(cat "$work/display")
+export DISPLAY
 unset WAYLAND_DISPLAY
 
 # keep GUIDE GEOMETRY: cuts the picture of a guide out of the last screenshot.

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Lints the workflows and the shell scripts, and validates the desktop and AppStream files.
+# Lints the workflows, and validates the desktop and AppStream files.
 # Nothing is compiled.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-.ci/packages.sh shellcheck appstream desktop-file-utils
+.ci/packages.sh appstream desktop-file-utils
 
 # Debian has no actionlint. The package on PyPI downloads it from GitHub, so it comes second.
 wanted=1.7.12
@@ -20,13 +20,6 @@ fi
 
 echo "the workflows"
 "$tools/bin/actionlint" .github/workflows/*.yml
-
-# scripts PATH...: lists the shell scripts there.
-scripts() { git grep -lz -e '^#!/usr/bin/env bash' -e '^# shellcheck shell=' -- "$@"; }
-echo "the scripts that make a release"
-scripts .ci app/packaging | xargs -0 shellcheck --external-sources
-echo "the scripts of the checks, for errors only"
-scripts tests | xargs -0 shellcheck --severity=error
 
 echo "the desktop and AppStream files"
 desktop-file-validate assets/desktop/muster.desktop

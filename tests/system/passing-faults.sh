@@ -8,7 +8,7 @@ tests/system/build.sh
 program=$PWD/${CARGO_TARGET_DIR:-target}/debug/muster
 place=$(mktemp -d)
 end() {
-  kill $(jobs -p) 2> /dev/null || true
+  jobs -p | xargs -r kill 2> /dev/null || true
   wait
   umount "$place/ana"
   rm -rf "$place"
@@ -42,7 +42,7 @@ start_keychain() {
 log_in() { HOME=$place/ana "$program" serve --background & background=$!; }
 log_out() { kill $background; wait $background; }
 # send QUESTION: Ben sends another answer, with a note that needs room on Ana's disk.
-send() { ben answer "$1" 2 --note "$(printf '%3000s' | tr ' ' x)" &> /dev/null; ben send &> /dev/null; }
+send() { ben answer "$1" 2 --note "$(printf '%3000s' '' | tr ' ' x)" &> /dev/null; ben send &> /dev/null; }
 
 # This bus starts no service by itself.
 echo "<busconfig><type>session</type><listen>$DBUS_SESSION_BUS_ADDRESS</listen>

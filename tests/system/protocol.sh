@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A second implementation in Python, which follows sync/PROTOCOL.md, accepts the golden data and refuses tampered copies.
+# A second implementation in Python, which follows docs/protocol.md, accepts the golden data and refuses tampered copies.
 # In a workspace that the program makes now, it finds for each device exactly the free text that is meant for it,
 # and the figures that were signed.
 set -euo pipefail

@@ -237,5 +237,6 @@ own_relay() {
   apart
 }
 
-for road in ${*:-one_after_another another_address broken_line bad_line own_relay}; do "$road"; done
+[ $# -gt 0 ] || set -- one_after_another another_address broken_line bad_line own_relay
+for road; do "$road"; done
 echo "all roads lead there"

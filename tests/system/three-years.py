@@ -631,9 +631,9 @@ if __name__ == "__main__":
     parser.add_argument("program", nargs="?", type=Path, help="the program to try [default: build it]")
     parser.add_argument("--keep", type=Path, metavar="FOLDER", help="for the PDFs, and all commands with their output")
     options = parser.parse_args()
-    if not (shutil.which("faketime") and shutil.which("pdftotext")):
-        if subprocess.call([REPOSITORY / ".ci/packages.sh", "faketime", "poppler-utils"]):
-            sys.exit("This check needs faketime and pdftotext.")
+    has_tools = shutil.which("faketime") and shutil.which("pdftotext")
+    if not has_tools and subprocess.call([REPOSITORY / ".ci/packages.sh", "faketime", "poppler-utils"]):
+        sys.exit("This check needs faketime and pdftotext.")
     if not options.program:
         subprocess.check_call(REPOSITORY / "tests/system/build.sh")
     program = (options.program or REPOSITORY / os.environ.get("CARGO_TARGET_DIR", "target") / "debug/muster").resolve()

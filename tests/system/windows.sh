@@ -171,7 +171,7 @@ echo "background sync"
 login='HKCU\Software\Microsoft\Windows\CurrentVersion\Run'
 has_background() { [ "$(pgrep -fc 'muster[.]exe.? serve --background')" = "$1" ]; }
 # Returns whether the background process has the organisation open.
-is_syncing() { ls -l "/proc/$(pgrep -f 'muster[.]exe.? serve --background')/fd" | grep log.sqlite; }
+is_syncing() { readlink "/proc/$(pgrep -f 'muster[.]exe.? serve --background')/fd/"* | grep log.sqlite; }
 mkdir team
 works alone folder add team
 works alone config background on
