@@ -1,5 +1,5 @@
 //! Architecture rules that the compiler can't check: the dependencies of the packages, and the
-//! names that a module may use. `ARCHITECTURE.md` explains them.
+//! names that a module may use. `docs/architecture.md` explains them.
 
 use std::{
     collections::BTreeSet,
@@ -526,7 +526,7 @@ fn the_application_uses_intents_and_phases() {
 
 #[test]
 fn every_package_and_core_module_is_in_the_code_map() {
-    let map = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
+    let map = fs::read_to_string(root().join("docs/architecture.md")).unwrap();
     for package in ["model/workspace", "model/base", "model/scoring", "sync/node"] {
         let folder = format!("{package}/src/");
         let places = map.lines().filter_map(|it| it.strip_prefix(&format!("| `{folder}")));

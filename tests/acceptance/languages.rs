@@ -118,11 +118,11 @@ const INVISIBLE: &[&str] = &[
     "wide_row",
 ];
 
-fn root() -> PathBuf {
+pub(crate) fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
 }
 
-fn find_files(folder: &Path, extension: &str, found: &mut Vec<PathBuf>) {
+pub(crate) fn find_files(folder: &Path, extension: &str, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
         if path.is_dir() {

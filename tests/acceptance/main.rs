@@ -11,6 +11,7 @@ mod front_ends;
 mod golden;
 mod intake;
 mod languages;
+mod manual;
 mod people;
 mod plan;
 mod result;

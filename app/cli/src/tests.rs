@@ -147,8 +147,7 @@ fn every_quoted_command_line_is_current() {
     {
         assert!(!is_current(&muster, line), "{line}");
     }
-    let places =
-        ["README.md", "ARCHITECTURE.md", ".github", "app", "assets", "model", "sync/node/src"];
+    let places = ["README.md", "docs", ".github", "app", "assets", "model", "sync/node/src"];
     let mut count = 0;
     let mut outdated = Vec::new();
     for (path, text) in places.iter().flat_map(|it| read_texts(&root().join(it))) {

@@ -3,8 +3,7 @@
 //! The board summary, the slides and the report are *deliverables*. They are made from `facts`,
 //! which don't contain who answered what. The *record* holds the data, with names, and is made from
 //! `record`. `compose` builds a [`Document`] for PDF, Word and Markdown, and a deck of slides.
-//! Excel, CSV and JSON are forms of the record. `SENTENCES.md` lists the printed sentences with
-//! their tests.
+//! Excel, CSV and JSON are forms of the record.
 //!
 //! **Invariant:** the same review, plan and options give the same bytes, apart from the issuer's
 //! signature. No file contains answers that a blind review still hides.

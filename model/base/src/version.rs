@@ -1,7 +1,7 @@
 //! The number of the data format, which logs, bundles, request files, receipts, tickets and
 //! connections state.
 //!
-//! `sync/PROTOCOL.md`, “Versions”, says what may change within a format.
+//! `docs/protocol.md`, “Versions”, says what may change within a format.
 
 use std::cmp::Ordering;
 

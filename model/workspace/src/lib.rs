@@ -1,5 +1,5 @@
 //! Domain model of Muster: everything that users enter, the frameworks that they answer, and
-//! everything that is computed from both. The code map in `ARCHITECTURE.md` says what each module
+//! everything that is computed from both. The code map in `docs/architecture.md` says what each module
 //! holds.
 //!
 //! **Invariant:** no input or output, no clock and no randomness. No result depends on

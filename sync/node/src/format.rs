@@ -1,7 +1,7 @@
 //! Keys, and the signed and encrypted formats that devices store and exchange. Nothing here uses a
 //! disk or a network.
 //!
-//! `PROTOCOL.md` explains how they fit together.
+//! `docs/protocol.md` explains how they fit together.
 
 pub mod address;
 pub mod attachment;

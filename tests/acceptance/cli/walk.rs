@@ -1,4 +1,4 @@
-//! The ten commands at the top of `COMMAND-LINE.md` work as they are written.
+//! The ten commands at the top of `docs/command-line.md` work as they are written.
 
 use std::{fs, path::Path};
 
@@ -6,7 +6,7 @@ use muster_core::text::promise;
 
 use crate::support::devices::Device;
 
-const DOCUMENT: &str = include_str!("../../../.github/COMMAND-LINE.md");
+const DOCUMENT: &str = include_str!("../../../docs/command-line.md");
 
 /// Returns the arguments of a line of the document.
 fn arguments(line: &str) -> Vec<&str> {

@@ -1,4 +1,4 @@
-//! Users read one word for each thing. The glossary in `ARCHITECTURE.md` has the words to use.
+//! Users read one word for each thing. The glossary in `docs/architecture.md` has the words to use.
 
 use std::fs;
 
@@ -59,7 +59,7 @@ fn no_message_has_a_retired_word() {
 
 #[test]
 fn no_guide_has_a_retired_word() {
-    let mut paths = vec![root().join(".github/COMMAND-LINE.md")];
+    let mut paths = vec![root().join("docs/command-line.md")];
     find_files(&root().join("assets/guides"), "md", &mut paths);
     assert_current(
         paths.iter().map(|it| (it.display().to_string(), fs::read_to_string(it).unwrap())),

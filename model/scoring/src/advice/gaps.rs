@@ -1,5 +1,5 @@
 //! The next rung of each ladder with the questions that it requires, and the result at the targets.
-//! The glossary in `ARCHITECTURE.md` explains measures, ladders and rungs.
+//! The glossary in `docs/architecture.md` explains measures, ladders and rungs.
 
 use std::collections::BTreeSet;
 

@@ -8,7 +8,7 @@ use muster_scoring::{
     score::{ScoringInputs, score_review},
 };
 
-const REFERENCE: &str = include_str!("../../../../assets/frameworks/README.md");
+const REFERENCE: &str = include_str!("../../../../docs/frameworks.md");
 
 #[test]
 fn the_example_gives_the_described_tiers() {

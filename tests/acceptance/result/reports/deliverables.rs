@@ -534,22 +534,6 @@ fn the_format_picks_the_kind_and_a_wrong_pair_is_refused() {
 }
 
 #[test]
-fn every_test_in_the_list_of_sentences_exists() {
-    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
-    let files = ["app", "model", "tests"]
-        .into_iter()
-        .flat_map(|it| crate::support::devices::read_files(&root.join(it)));
-    let sources = files.filter(|(path, _)| path.extension().is_some_and(|it| it == "rs"));
-    let code: String = sources.map(|(_, bytes)| String::from_utf8(bytes).unwrap()).collect();
-    let list = fs::read_to_string(root.join("app/report/SENTENCES.md")).unwrap();
-    let cells = list.lines().filter_map(|it| it.strip_suffix('|')?.rsplit('|').next());
-    let mut names: Vec<&str> = cells.flat_map(|it| it.split('`').skip(1).step_by(2)).collect();
-    assert!(!names.is_empty());
-    names.retain(|name| !code.contains(&format!("fn {name}(")));
-    assert!(names.is_empty(), "{names:?}");
-}
-
-#[test]
 fn each_part_of_a_finding_has_its_own_paragraph() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["check", "L1", "1", "--tested", "Five people gave five names."]);
