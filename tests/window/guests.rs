@@ -105,7 +105,7 @@ fn a_mail_link_goes_to_the_system_with_its_whole_text() {
     open_review(&mut window, &["Mara"]);
     go_to(&mut window, Screen::Collect);
     enter_people(&mut window, "Ida Berg <ida@example.com>\nOmar Said <omar@example.com>");
-    for control in ["Finance: Ida Berg", "IT: Omar Said", "Add 2 people"] {
+    for control in ["Excel", "Finance: Ida Berg", "IT: Omar Said", "Add 2 people"] {
         press(&mut window, control);
     }
     wait_for(&mut window, "Ask 2 people");
@@ -113,12 +113,13 @@ fn a_mail_link_goes_to_the_system_with_its_whole_text() {
     press(&mut window, "Ask 2 people");
     let folder = window.state().state().workspace_folder().unwrap();
     wait_until(&mut window, |_| folder.join("requests/Omar Said.eml").exists());
-    for control in ["Options", "Apple Mail or other", "New email to Omar Said"] {
+    for control in ["Options", "Apple Mail or other", "New email to Ida Berg"] {
         press(&mut window, control);
     }
-    wait_for(&mut window, "Open again: Omar Said");
-    let link = launched.try_iter().last().unwrap().display().to_string();
-    assert!(link.starts_with("mailto:omar@example.com?subject="), "{link}");
+    wait_for(&mut window, "Open again: Ida Berg");
+    // The sheet is shown in its folder, too.
+    let link = launched.try_iter().find(|it| !it.exists()).unwrap().display().to_string();
+    assert!(link.starts_with("mailto:ida@example.com?subject="), "{link}");
     assert_eq!(link.contains("&body="), !cfg!(windows), "{link}");
 }
 
