@@ -94,7 +94,7 @@ fn words_of_name(name: &str) -> BTreeSet<String> {
     words(name).map(spell_out).collect()
 }
 
-/// What is known about names, which a table repeats in every row.
+/// A cache for looking up names, which a table repeats in every row.
 #[derive(Debug)]
 pub(super) struct NameIndex {
     /// The [`words_of_name`] of each known person.
