@@ -21,7 +21,7 @@ use muster_model::snapshot::Phase;
 use muster_sync::node::state::{NodeState, SyncedWorkspace};
 use muster_system::background::{BackgroundSync, Duty, Launcher};
 use muster_window::bridge::{AnyCall, Call, NodeBridge as _, NodeThread, requests::Run};
-use muster_window_tests::{MAX_POLLS, POLL_INTERVAL, loopback_options};
+use muster_window_tests::{loopback_options, pauses};
 
 /// A system whose login entry and process are only flags.
 #[derive(Debug, Default)]
@@ -162,11 +162,11 @@ fn look_up(from: &SyncedWorkspace, to: &SyncedWorkspace) -> Option<Box<dyn AnyCa
 }
 
 fn wait_until(expected: &str, mut condition: impl FnMut() -> bool) {
-    for _ in 0..MAX_POLLS {
+    for pause in pauses() {
         if condition() {
             return;
         }
-        thread::sleep(POLL_INTERVAL);
+        thread::sleep(pause);
     }
     panic!("this never became true: {expected}");
 }

@@ -21,7 +21,7 @@ use muster_model::snapshot::Workspace;
 use muster_sync::node::clock;
 use muster_system::local_time;
 use muster_window::{app::App, command::Effect, files, theme};
-use muster_window_tests::{MAX_POLLS, POLL_INTERVAL};
+use muster_window_tests::{POLL_INTERVAL, pauses};
 
 use super::laptops::{Laptops, online};
 use crate::{
@@ -566,7 +566,7 @@ impl User {
         /// A reply can take this many frames to start the next request.
         const IDLE_FRAMES: usize = 4;
         let mut idle_frames = 0;
-        for _ in 0..MAX_POLLS {
+        for pause in pauses() {
             // The window's clock stands still while it works, so that messages last equally long on
             // a slow computer.
             self.window.input_mut().time =
@@ -580,7 +580,7 @@ impl User {
                 return WARNINGS.with_borrow_mut(|it| it.extend(shown_warnings(&self.window)));
             }
             if !(1..IDLE_FRAMES).contains(&idle_frames) {
-                thread::park_timeout(POLL_INTERVAL);
+                thread::park_timeout(pause);
             }
         }
         panic!("“{expected}” is missing: {}", self.read());

@@ -172,21 +172,25 @@ pub fn type_into(harness: &mut Harness<'_, App>, name: &str, text: &str) {
 /// Pause between two polls. A node ends the pause early when it has news; other background threads
 /// don't.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(5);
-/// Number of polls before a wait fails: two minutes.
-pub const MAX_POLLS: usize = 24_000;
 
-/// Runs the window until `condition` is true. Returns `false` after two minutes.
+/// Returns the pauses of one wait, which fails after five minutes. They grow, so that the frames of
+/// a long wait don't compete with the work that it waits for.
+pub fn pauses() -> impl Iterator<Item = Duration> {
+    (1..4_000).map(|it| POLL_INTERVAL * it.min(16))
+}
+
+/// Runs the window until `condition` is true. Returns `false` after all [`pauses`].
 pub fn happens(
     window: &mut Harness<'_, App>,
     condition: impl Fn(&Harness<'_, App>) -> bool,
 ) -> bool {
-    for _ in 0..MAX_POLLS {
+    for pause in pauses() {
         window.run_steps(1);
         if condition(window) {
             window.run_steps(2);
             return true;
         }
-        thread::park_timeout(POLL_INTERVAL);
+        thread::park_timeout(pause);
     }
     false
 }
