@@ -354,7 +354,17 @@ fn is_one_of(text: &str, list: &str) -> bool {
     list.split(' ').any(|it| it == plain)
 }
 
-/// Returns whether `test` holds for more than half of `items`.
-fn most<T>(items: impl IntoIterator<Item = T>, test: impl FnMut(T) -> bool) -> bool {
-    items.into_iter().map(test).map(|it| if it { 1 } else { -1 }).sum::<i64>() > 0
+/// Returns whether `test` holds for more than half of `items`. It ends once that is decided.
+fn most<T>(items: impl IntoIterator<Item = T>, mut test: impl FnMut(T) -> bool) -> bool {
+    let items: Vec<T> = items.into_iter().collect();
+    let mut lacking = items.len() / 2 + 1;
+    let mut left = items.len();
+    for item in items {
+        if lacking == 0 || lacking > left {
+            break;
+        }
+        lacking -= usize::from(test(item));
+        left -= 1;
+    }
+    lacking == 0
 }

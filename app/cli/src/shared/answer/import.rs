@@ -196,16 +196,18 @@ fn choose_respondent(
         })?,
     };
     let meant = people.iter().find(|it| it.label == label).map(|it| &it.name);
+    let mut choices = Vec::new();
     for person in &people {
         if Some(&person.name) != meant {
-            import.choose(TableChoice::Person(person.label.clone(), None));
+            choices.push(TableChoice::Person(person.label.clone(), None));
         } else if let Some(name) = recorded {
-            import.choose(TableChoice::Person(person.label.clone(), Some(name.to_owned())));
+            choices.push(TableChoice::Person(person.label.clone(), Some(name.to_owned())));
         }
     }
-    if let Some(guest) = &context.guest {
-        import.choose(TableChoice::Given(guest.source.route, guest.source.date));
-    }
+    choices.extend(
+        context.guest.as_ref().map(|it| TableChoice::Given(it.source.route, it.source.date)),
+    );
+    import.choose_all(choices);
     Ok(())
 }
 
@@ -215,13 +217,12 @@ async fn record_table(
     options: &ReplyImport,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    let mut choices = Vec::new();
     if options.consent == UserConsent::Given {
-        import.choose(TableChoice::TakeOlder);
-        import.choose(TableChoice::Take(SkipReason::NotAsked));
+        choices.extend([TableChoice::TakeOlder, TableChoice::Take(SkipReason::NotAsked)]);
     }
-    if options.keeps_rest {
-        import.choose(TableChoice::KeepRest);
-    }
+    choices.extend(options.keeps_rest.then_some(TableChoice::KeepRest));
+    import.choose_all(choices);
     table::show(&import, &[TableUse::Answers, TableUse::Actions], out)?;
     if options.mode == SheetImportMode::Preview {
         return table::end_dry_run(&import, out);

@@ -69,9 +69,17 @@ pub enum TableChoice {
 impl TableImport {
     /// Applies a choice of the view, and reads the table again.
     pub fn choose(&mut self, choice: TableChoice) {
-        self.apply(choice);
-        self.read();
-        self.compare_all();
+        self.choose_all([choice]);
+    }
+
+    /// Applies choices that were made on the same view, and reads the table once.
+    pub fn choose_all(&mut self, choices: impl IntoIterator<Item = TableChoice>) {
+        let mut choices = choices.into_iter().peekable();
+        if choices.peek().is_some() {
+            choices.for_each(|it| self.apply(it));
+            self.read();
+            self.compare_all();
+        }
     }
 
     /// Describes the current reading.
