@@ -142,7 +142,7 @@ fn the_follow_ups_of_a_large_plan_are_one_edit() {
 }
 
 #[test]
-fn the_answers_of_more_guests_are_copied_without_more_folds() {
+fn more_guests_and_their_answers_are_copied_without_more_folds() {
     let folds = |guests: usize| {
         let mut ana = new_workspace();
         let create = Edit::CreateAssessment {
@@ -154,7 +154,7 @@ fn the_answers_of_more_guests_are_copied_without_more_folds() {
         let assessment = *ana.snapshot().assessments.keys().next().unwrap();
         let question = ana.snapshot().frameworks.values().next().unwrap().questions()[0].id.clone();
         let review = open(&mut ana, assessment, "First", Vec::new());
-        let mut edits = add_guests(GUESTS, |_| vec![question.clone()]);
+        let mut edits = add_guests(guests, |_| vec![question.clone()]);
         edits.extend((0..guests).map(|it| {
             Edit::Guest(GuestEdit::AnswerByName {
                 name: format!("Guest {it}"),

@@ -90,14 +90,11 @@ impl Copier<'_> {
         let old = self.old;
         let now = self.now;
         let members: Vec<&Member> = old.members_by_seniority().collect();
-        for member in &members {
-            let id = if old.me == Some(member.id) {
-                self.replica.me().ok_or(Refusal::NotAdmitted)?
-            } else {
-                self.replica.add_distinct_guest(&member.name, now)?
-            };
-            self.people.0.insert(member.id, id);
-        }
+        let others = members.iter().filter(|it| old.me != Some(it.id));
+        let guests = self.replica.add_distinct_guests(others.clone().map(|it| &it.name), now)?;
+        self.people.0.extend(others.map(|it| it.id).zip(guests));
+        let me = self.replica.me().ok_or(Refusal::NotAdmitted)?;
+        self.people.0.extend(old.me.map(|it| (it, me)));
 
         let taken = old.continuation();
         let mut assessments = BTreeMap::new();

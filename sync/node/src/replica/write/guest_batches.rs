@@ -175,7 +175,7 @@ impl Replica {
     pub(super) fn write_in_batch<T>(
         &mut self,
         items: impl IntoIterator<Item = T>,
-        write: impl Fn(&mut Self, T) -> WriteResult,
+        mut write: impl FnMut(&mut Self, T) -> WriteResult,
     ) -> WriteResult {
         // Sealing them may announce keys, which the batch has to know.
         self.write_unsent_edits()?;

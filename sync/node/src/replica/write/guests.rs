@@ -188,16 +188,23 @@ impl Replica {
             .collect()
     }
 
-    /// Adds a new guest, even if another member has this name.
-    pub(super) fn add_distinct_guest(
+    /// Adds a new guest for each of `names`, even if another member has it. Returns their ids.
+    pub(super) fn add_distinct_guests<'a>(
         &mut self,
-        name: &str,
+        names: impl IntoIterator<Item = &'a String>,
         now: Timestamp,
-    ) -> Result<MemberId, WriteError> {
-        let admission =
-            GuestAdmission { member: None, name: name.to_owned(), dimensions: Vec::new() };
-        let guest = self.admit_guest(admission, now, &mut Vec::new())?;
-        Ok(self.control().member_id_of(&guest.device_id()).ok_or(Refusal::NotAdmitted)?)
+    ) -> Result<Vec<MemberId>, WriteError> {
+        let mut members = Vec::new();
+        self.write_in_batch(names, |it, name| {
+            let admission =
+                GuestAdmission { member: None, name: name.clone(), dimensions: Vec::new() };
+            let mut ids = Vec::new();
+            members.push(MemberId::of_first_device(
+                it.admit_guest(admission, now, &mut ids)?.device_id(),
+            ));
+            Ok(ids)
+        })?;
+        Ok(members)
     }
 
     /// Admits a new stand-in device and returns its identity. This device plays both sides of a
