@@ -155,6 +155,21 @@ fn a_wrong_passphrase_can_be_corrected() {
 }
 
 #[test]
+fn a_cancelled_import_says_how_to_get_the_rest() {
+    let (mut window, fake_node) = open_people_page();
+    let (_folder, path) = write_bundle(fake_node::workspace_id(1));
+    drop_file(&mut window, &path);
+    wait_for(&mut window, "This file is protected by a passphrase");
+    type_passphrase(&mut window, "Passphrase", PASSPHRASE);
+    press(&mut window, "Import");
+    press(&mut window, "Cancel");
+    let failure = Err(window_advice(&CommandError::Bundle(BundleError::Damaged)));
+    reply::<Run<ImportBundle>>(&mut window, &fake_node, failure);
+    assert!(shows(&window, "Open the file again to import the rest."));
+    assert!(!shows_text(&window, "damaged") && !shows(&window, "Passphrase"));
+}
+
+#[test]
 fn a_file_that_left_changes_out_offers_one_that_requests_them() {
     let (mut window, fake_node) = open_people_page();
     let workspace = fake_node::workspace_id(1);

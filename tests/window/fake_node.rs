@@ -355,7 +355,7 @@ pub(super) fn workspace_id(number: u8) -> WorkspaceId {
 
 /// Returns the device of the member at `position` in workspace number `workspace`.
 pub(super) fn device_id(workspace: u8, position: usize) -> DeviceId {
-    DeviceId::from_bytes([workspace * 16 + u8::try_from(position).unwrap(); 32])
+    DeviceId::from_bytes([workspace.wrapping_mul(16) + u8::try_from(position).unwrap(); 32])
 }
 
 fn members(number: u8, people: &[&str]) -> BTreeMap<MemberId, Member> {

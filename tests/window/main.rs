@@ -68,6 +68,7 @@ mod unread_reviews;
 #[path = "../journeys/main.rs"]
 mod user_journeys;
 mod versions;
+mod waits;
 mod welcome;
 mod workspace_switch;
 

@@ -12,7 +12,10 @@ use std::{
     time::Duration,
 };
 
-use muster_base::ids::{MemberId, NodeId, WorkspaceId};
+use muster_base::{
+    ids::{MemberId, NodeId, WorkspaceId},
+    progress::WorkProgress,
+};
 use muster_core::{
     collect::answer::AskedQuestion,
     text::{
@@ -41,7 +44,6 @@ use muster_system::{
     background::{BackgroundState, BackgroundSync},
     local_time,
     output_files::{self, Overwrite},
-    progress::WorkProgress,
 };
 use tokio::sync::broadcast::error::RecvError;
 

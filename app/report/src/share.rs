@@ -8,7 +8,7 @@ use std::{
     sync::Arc,
 };
 
-use muster_base::{ids::EnvelopeId, time::Date};
+use muster_base::{ids::EnvelopeId, progress::WorkProgress, time::Date};
 use muster_core::{
     plan::PlanView,
     result::version::{self, ReportStanding},
@@ -30,7 +30,6 @@ use muster_sync::node::{NodeHandle, clock, command::CommandError, state::Handout
 use muster_system::{
     input_files,
     output_files::{self, LargeFile, Overwrite},
-    progress::WorkProgress,
 };
 use serde::Serialize;
 

@@ -16,6 +16,5 @@ pub mod notification;
 pub mod output_files;
 #[cfg(target_os = "linux")]
 pub mod portal;
-pub mod progress;
 pub mod signals;
 pub mod symlink;

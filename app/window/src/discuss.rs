@@ -63,6 +63,8 @@ pub struct DiscussState {
     asks_for_reason: bool,
     /// Whether all answers and the comments are shown below the levels.
     shows_details: bool,
+    /// Whether the page has the tab with people's concerns.
+    has_concerns: bool,
     page: PageMemo<(ReviewId, NameDisplay), DiscussPage>,
     agenda: PageMemo<(ReviewId, Option<NodeId>), Agenda>,
     card: PageMemo<(ReviewId, NodeId, NameDisplay), Option<AgreeCard>>,
@@ -175,6 +177,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let names = cx.page_state.grid.names();
     let compute = || DiscussPage::new(&synced.workspace, review, framework, names);
     let page = cx.page_state.page.page.get_or_compute(synced, (review.id, names), compute);
+    cx.page_state.page.has_concerns = page.concerns > 0;
     let is_opening =
         cx.page_state.page.order.is_none() && cx.page_state.page.tab == DiscussTab::ToDecide;
     let agenda = cached_agenda(cx, synced, review, framework);

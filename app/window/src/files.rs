@@ -2,6 +2,7 @@
 //! frame waits for it.
 
 mod chooser;
+pub mod reading;
 
 use std::{
     io,
@@ -10,6 +11,7 @@ use std::{
 };
 
 use egui::{Context, Ui};
+use muster_base::progress::WorkProgress;
 use muster_core::{
     import::file_kind::FileKind,
     text::{
@@ -22,9 +24,9 @@ use muster_system::{
     decrypted_copies::DecryptedCopy,
     desktop, input_files,
     output_files::{self, Overwrite},
-    progress::WorkProgress,
 };
 
+use self::reading::FileReading;
 use crate::{
     command::{Effect, Effects},
     task::Task,
@@ -53,7 +55,7 @@ pub fn open_file(ctx: &Context, title: &str) -> Task<FileContent, String> {
 
 /// Reads a file that was dropped on the window.
 pub fn read_dropped(ctx: &Context, path: PathBuf) -> Task<FileContent, String> {
-    Task::spawn(ctx.clone(), move || Some(read_small_file(&path)))
+    read_with(ctx, move || Some(path), read_small_file)
 }
 
 /// Lets the user choose a file, and runs `make` with its path.
@@ -62,8 +64,20 @@ pub fn open_with<T: Send + 'static>(
     title: &str,
     make: impl FnOnce(&Path) -> Result<T, String> + Send + 'static,
 ) -> Task<T, String> {
-    let path = choose_path(ctx, title, PathKind::File);
-    Task::spawn(ctx.clone(), move || path().map(|it| make(&it)))
+    read_with(ctx, choose_path(ctx, title, PathKind::File), make)
+}
+
+/// Waits for `path`, and runs `make` with it as a [`FileReading`].
+pub fn read_with<T: Send + 'static>(
+    ctx: &Context,
+    path: impl FnOnce() -> Option<PathBuf> + Send + 'static,
+    make: impl FnOnce(&Path) -> Result<T, String> + Send + 'static,
+) -> Task<T, String> {
+    let own_ctx = ctx.clone();
+    Task::spawn(ctx.clone(), move || {
+        let path = path()?;
+        FileReading::run(&own_ctx, tr!("files-reading", name = name_of(&path)), || make(&path))
+    })
 }
 
 /// Lets the user choose one or more files.

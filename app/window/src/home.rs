@@ -6,7 +6,7 @@ mod due;
 mod sites;
 mod steps;
 
-use std::{collections::BTreeMap, path::PathBuf};
+use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use egui::Ui;
 use muster_base::{ids::WorkspaceId, time::Date};
@@ -47,6 +47,7 @@ pub struct HomeState {
     code: Option<CodeDialog>,
     /// Workspace to unlock, with the passphrase typed so far.
     unlocking: Option<(WorkspaceId, String)>,
+    agenda: Option<Arc<Agenda>>,
     rows: BTreeMap<WorkspaceId, PageMemo<Date, Vec<SiteSummary>>>,
     /// Keyed by the [time](crate::page::next_step::quarter_hour) and the state of background sync.
     steps: BTreeMap<WorkspaceId, PageMemo<(u64, BackgroundState), Vec<SiteStep>>>,

@@ -38,7 +38,8 @@ use muster_system::background::BackgroundState;
 use self::page_states::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
-    files, home,
+    files::{self, reading::FileReading},
+    home,
     route::Route,
     setup::{exchange::switches, folders},
     state::toasts::ToastOffer,
@@ -46,9 +47,12 @@ use crate::{
     widgets::{
         Button, feedback, layout,
         palette::PaletteInput,
-        toast::{self, Toast, ToastAction},
+        toast::{self, Toast, ToastAction, ToastKind},
     },
 };
+
+/// Number of the message about a [`FileReading`].
+const READING: u64 = u64::MAX;
 
 /// Draws the whole window.
 ///
@@ -264,6 +268,14 @@ fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let folder_and_file = [show_folder, open];
     let folder = [show_folder];
     let undo = [WindowCommand::Undo.label().title];
+    let reading = FileReading::overdue(ui.ctx(), cx.now);
+    let waiting = reading.as_ref().map(|it| Toast {
+        id: READING,
+        tone: ToastKind::Waiting,
+        headline: &it.sentence,
+        remedy: "",
+        offers: &[],
+    });
     let toasts: Vec<Toast<'_>> = messages
         .into_iter()
         .map(|it| Toast {
@@ -278,9 +290,13 @@ fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
                 ToastOffer::Nothing => &[],
             },
         })
+        .chain(waiting)
         .collect();
     let Some(pressed) = toast::stack(ui, &toasts) else { return };
     let (ToastAction::Close(id) | ToastAction::Offer(id, _)) = pressed;
+    if let Some(reading) = reading.filter(|_| id == READING) {
+        return reading.cancel();
+    }
     let message = cx.state.toasts.visible().into_iter().find(|it| it.id == id);
     let offer = message.map_or_default(|it| it.offer.clone());
     cx.effects.extend(match (pressed, offer) {

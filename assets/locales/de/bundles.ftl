@@ -17,6 +17,8 @@ bundles-locked = Diese Datei ist mit einer Passphrase geschützt
 bundles-turned-away = Abgewiesen: { $sentence }
 bundles-take = Importieren
 bundles-taking = Die Datei wird importiert
+bundles-stopped = Der Import wurde abgebrochen
+bundles-stopped-remedy = Öffnen Sie die Datei erneut, um den Rest zu importieren.
 bundles-taken = Die Datei wurde importiert
 bundles-taken-into = In { $name } gespeichert.
 

@@ -22,5 +22,7 @@ files-not-opened = { $path } lässt sich nicht öffnen: { $why }
 files-not-opened-remedy = Bitte über den Dateimanager öffnen
 files-no-opener = auf diesem Desktop fehlt das Programm, das Dateien öffnet (xdg-open)
 files-task-failed = Ein interner Fehler hat den Vorgang abgebrochen. In den Einstellungen können Sie einen Supportbericht speichern
+files-reading = { $name } wird gelesen …
+files-reading-replies = Die Antworten werden gelesen …
 files-name-answers-from = Antworten von { $name }
 files-name-changes-from = Änderungen von { $name }

@@ -19,6 +19,7 @@ mapping-left-out = Ausgelassen
 mapping-changes = Änderungen
 mapping-more = { $n } weitere
 mapping-reading = Die Tabelle wird gelesen …
+mapping-saving = Wird importiert …
 mapping-undo = Letzte Auswahl rückgängig machen
 mapping-not-used = Nicht verwendet
 mapping-tab = Tabellenblatt

@@ -17,6 +17,8 @@ bundles-locked = This file is protected by a passphrase
 bundles-turned-away = Rejected: { $sentence }
 bundles-take = Import
 bundles-taking = Importing the file
+bundles-stopped = The import was stopped
+bundles-stopped-remedy = Open the file again to import the rest.
 bundles-taken = The file was imported
 bundles-taken-into = Saved to { $name } on this device.
 

@@ -23,5 +23,7 @@ files-not-opened = { $path } can't be opened: { $why }
 files-not-opened-remedy = Open it from your file manager
 files-no-opener = this desktop has no program that opens files (xdg-open)
 files-task-failed = An internal error stopped this task. You can save a support report in Settings
+files-reading = Reading { $name }…
+files-reading-replies = Reading the replies…
 files-name-answers-from = Answers from { $name }
 files-name-changes-from = Changes from { $name }

@@ -19,6 +19,7 @@ mapping-left-out = Left out
 mapping-changes = Changes
 mapping-more = { $n } more
 mapping-reading = Reading the table…
+mapping-saving = Importing…
 mapping-undo = Undo the last choice
 mapping-not-used = Not used
 mapping-tab = Tab

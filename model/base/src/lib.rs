@@ -11,6 +11,7 @@ pub mod language;
 pub mod map_diff;
 pub mod money;
 pub mod names;
+pub mod progress;
 pub mod tasks;
 pub mod text;
 pub mod time;

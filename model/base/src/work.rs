@@ -31,6 +31,8 @@ pub struct Work<N = usize> {
     pub agendas: N,
     /// Lists of all findings of a series.
     pub finding_lists: N,
+    /// Lists of all dates of a site.
+    pub date_lists: N,
     /// Documents that the typesetter laid out.
     pub layouts: N,
     /// Rows of long lists that the window drew.
@@ -81,6 +83,7 @@ pub fn measure<T>(task: impl FnOnce() -> T) -> (T, Work) {
         dossier_keys_parsed: read(&counters.dossier_keys_parsed),
         agendas: read(&counters.agendas),
         finding_lists: read(&counters.finding_lists),
+        date_lists: read(&counters.date_lists),
         layouts: read(&counters.layouts),
         rows_drawn: read(&counters.rows_drawn),
         ticks: read(&counters.ticks),

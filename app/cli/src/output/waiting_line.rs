@@ -7,7 +7,7 @@ use std::{
     time::Duration,
 };
 
-use muster_system::progress::WorkProgress;
+use muster_base::progress::WorkProgress;
 
 /// Appears after a second, and is removed when this is dropped.
 #[derive(Debug)]
@@ -43,7 +43,7 @@ fn show(progress: &WorkProgress, stopped: &Receiver<()>) -> io::Result<()> {
     while stopped.recv_timeout(Duration::from_secs(1)) == Err(RecvTimeoutError::Timeout) {
         seconds += 1;
         print(&match progress.percent() {
-            Some(percent) => format!("Writing… {percent}%"),
+            Some(percent) => format!("Working… {percent}%"),
             None => format!("Working… {seconds} s"),
         })?;
     }

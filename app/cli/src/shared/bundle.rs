@@ -41,7 +41,7 @@ pub(crate) async fn import_bundle(
     mode: BundleImportMode,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let file = open_bundle(file)?;
+    let file = open_bundle(file)?.with_progress(session.progress());
     let cover = file.cover().map_err(CommandError::from)?;
     session.node().load(cover.workspace).await?;
     let passphrase = match cover.lock_kind {

@@ -137,6 +137,7 @@ pub fn awaits_next_review(workspace: &Workspace, today: Date) -> bool {
 
 /// Returns all dates of the site whose latest review is `review`, including closed ones.
 pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<DatedItem> {
+    muster_base::work::count(|it| &it.date_lists);
     let site = full_site_name(workspace, review.assessment);
     let item = |subject, day: Date, title: &str, duty| DatedItem {
         workspace: workspace.id,

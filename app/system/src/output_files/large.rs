@@ -7,15 +7,12 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use muster_base::progress::{CountedWork, WorkProgress};
 use muster_sync::{format::bundle::UnwrittenFile, store::disk};
 use tempfile::NamedTempFile;
 
 use super::{Overwrite, altered_by_disk};
-use crate::{
-    input_files::is_stream,
-    progress::{CountedWork, WorkProgress},
-    symlink,
-};
+use crate::{input_files::is_stream, symlink};
 
 /// A file that is being written under a hidden name. Dropping it leaves nothing behind.
 #[derive(Debug)]

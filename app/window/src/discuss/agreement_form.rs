@@ -426,9 +426,7 @@ fn must_end_collecting(cx: &PageContext<'_, PageState>) -> bool {
 /// Returns whether people's concerns follow the last question. They don't in full screen, which a
 /// whole meeting sees.
 fn leads_to_concerns(cx: &PageContext<'_, PageState>) -> bool {
-    !must_end_collecting(cx)
-        && !cx.state.is_full_screen()
-        && cx.shown().is_some_and(|it| !discussion::concerns(it.workspace, it.review).is_empty())
+    !must_end_collecting(cx) && !cx.state.is_full_screen() && cx.page_state.page.has_concerns
 }
 
 /// Returns the label of the button that calls [`leave`].

@@ -1,15 +1,17 @@
 //! Content of Home: the dates and the workspaces that can't be opened.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, sync::Arc};
 
-use muster_base::ids::WorkspaceId;
+use muster_base::{ids::WorkspaceId, time::Date};
 use muster_core::{
     plan::dates::{DatedItem, calendar_dates},
-    text::i18n::tr,
+    text::i18n::{self, Locale, tr},
 };
+use muster_model::snapshot::Workspace;
 use muster_sync::node::state::{NodeState, SyncedWorkspace, UnopenedWorkspace};
 use muster_system::local_time;
 
+use super::HomeState;
 use crate::page::PageContext;
 
 /// Everything that the user has to attend to, in all workspaces.
@@ -19,16 +21,26 @@ pub struct Agenda {
     pub dates: Vec<DatedItem>,
     /// Dates that the calendar file cancels.
     pub closed: Vec<DatedItem>,
+    /// The snapshots, the day and the language from which it was made.
+    source: (Vec<Arc<Workspace>>, Date, Locale),
 }
 
 impl Agenda {
-    /// Collects the agenda.
-    pub fn new<D>(cx: &PageContext<'_, D>) -> Self {
-        let all = cx.node_state.workspaces.values();
-        let workspaces = all.filter(|it| needs_attention(cx, it)).map(|it| it.workspace.as_ref());
-        let items = calendar_dates(workspaces, local_time::local_day(cx.now));
-        let (closed, dates): (Vec<_>, Vec<_>) = items.into_iter().partition(|it| it.is_closed);
-        Self { dates, closed }
+    /// Returns the agenda. It is collected again only if one of its inputs has changed.
+    pub fn current(cx: &mut PageContext<'_, HomeState>) -> Arc<Self> {
+        let all = cx.node_state.workspaces.values().filter(|it| needs_attention(cx, it));
+        let workspaces: Vec<_> = all.map(|it| Arc::clone(&it.workspace)).collect();
+        let (today, locale) = (local_time::local_day(cx.now), i18n::current_locale());
+        cx.page_state.agenda.take_if(|it| {
+            let (known, day, language) = &it.source;
+            (*day, *language) != (today, locale)
+                || !known.iter().map(Arc::as_ptr).eq(workspaces.iter().map(Arc::as_ptr))
+        });
+        Arc::clone(cx.page_state.agenda.get_or_insert_with(|| {
+            let items = calendar_dates(workspaces.iter().map(Arc::as_ref), today);
+            let (closed, dates) = items.into_iter().partition(|it| it.is_closed);
+            Arc::new(Self { dates, closed, source: (workspaces, today, locale) })
+        }))
     }
 
     /// Counts the rows of Home that are overdue, as Plan does. If there are none, counts those that

@@ -13,7 +13,10 @@ use muster_system::local_time;
 use super::HomeState;
 use crate::{
     command::Effect,
-    page::PageContext,
+    page::{
+        PageContext,
+        long_list::{LongList, RowNeed},
+    },
     theme::{self, icon},
     widgets::{layout, status, table, text},
 };
@@ -87,12 +90,13 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeState>) {
                     }
                 });
             });
-            for (synced, sites) in rows {
-                for site in sites.iter() {
-                    layout::rule(ui);
-                    ui.push_id((site.workspace, site.review), |ui| draw_row(ui, cx, synced, site));
+            let all =
+                rows.iter().flat_map(|(synced, sites)| sites.iter().map(move |it| (synced, it)));
+            LongList::show(ui, "sites", all.clone().count(), |ui, list| {
+                for (synced, site) in all {
+                    list.row(ui, RowNeed::InView, |ui| draw_row(ui, cx, synced, site));
                 }
-            }
+            });
         });
         table::set_role(&card.response, Role::Table);
     });
@@ -116,14 +120,17 @@ fn draw_row(
         (None, None) => "",
     };
     let (columns, widths) = Column::fit(ui.available_width() - 2.0 * theme::S);
-    let row = layout::row_button(ui, &tr!("home-open", name = &site.name), false, |ui| {
+    let cells = |ui: &mut Ui| {
         table::row(ui, &widths, |row| {
             for column in columns {
                 row.cell(|ui| draw_cell(ui, column, site, notice));
             }
         });
-    });
-    if row.clicked() {
+    };
+    layout::rule(ui);
+    let name = tr!("home-open", name = &site.name);
+    let key = (site.workspace, site.review);
+    if layout::keyed(ui, key, |ui| layout::row_button(ui, &name, false, cells)).inner.clicked() {
         cx.push_effect(match site.review {
             Some(review) => Effect::OpenSite(site.workspace, review),
             None => Effect::Open(site.workspace),

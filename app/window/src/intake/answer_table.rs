@@ -140,7 +140,7 @@ pub fn choose_actions(ctx: &Context, cx: &mut PageContext<'_, PageState>) {
 pub fn read_questions(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: PathBuf) {
     let read = table_reader(cx, Some(TableUse::Questions), None);
     cx.page_state.answer_table.reading =
-        Task::spawn(ctx.clone(), move || Some(read(&path).map(|table| with_page(&path, table))));
+        files::read_with(ctx, || Some(path), |path| Ok(with_page(path, read(path)?)));
 }
 
 /// Shows a dropped table; on Plan, its actions. Muster's own sheet of answers is passed on as a
@@ -149,18 +149,18 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, PageState>, path: Pa
     let read =
         table_reader(cx, (cx.state.screen == Screen::Plan).then_some(TableUse::Actions), None);
     let has_review = cx.review().is_some();
-    cx.page_state.answer_table.reading = Task::spawn(ctx.clone(), move || {
-        if response::is_reply(&path) {
-            return Some(Ok((path, None)));
+    let read = move |path: &Path| {
+        if response::is_reply(path) {
+            return Ok((path.to_owned(), None));
         }
-        Some(read(&path).map(|table| {
-            if table.is_foreign() || !has_review || !table.reading.actions.is_empty() {
-                with_page(&path, table)
-            } else {
-                (path, None)
-            }
-        }))
-    });
+        let table = read(path)?;
+        Ok(if table.is_foreign() || !has_review || !table.reading.actions.is_empty() {
+            with_page(path, table)
+        } else {
+            (path.to_owned(), None)
+        })
+    };
+    cx.page_state.answer_table.reading = files::read_with(ctx, || Some(path), read);
 }
 
 /// Opens the page for a file that was read, and closes it once the table is imported.
@@ -223,6 +223,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let today = local_time::local_day(cx.now);
     let CheckedImport { table, workspace, preview } = &checked;
     let typed = (form.date.clone(), form.title.clone());
+    form.page.is_saving = form.saving.is_running();
     let end = form.page.ui(ui, preview.as_ref().err().map(String::as_str), |ui| {
         if table.purpose() == TableUse::EarlierReview {
             draw_review_fields(ui, &mut form.date, &mut form.title, today);

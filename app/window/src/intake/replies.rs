@@ -218,6 +218,7 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, preview: &Recor
     let n = ready.answers.count_changes();
     let label = if n == 0 { tr!("reply-done").to_owned() } else { tr!("reply-record", n = n) };
     let is_blocked = n == 0 && ready.left_over().len() == ready.answers.responses.len();
+    let saving = cx.page_state.replies.recording.is_running().then_some(tr!("mapping-saving"));
     let why_not = cx.read_only().or(is_blocked.then_some(tr!("reply-not-recorded")));
     let unread = all.iter().filter(|it| it.response.is_unread()).count();
     let remark =
@@ -228,9 +229,9 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, preview: &Recor
             (n, ..) => tr!("reply-not-in-view", n = n),
         };
     layout::at_right(ui, |ui| {
-        text::optional(ui, text::muted, &remark);
+        text::optional(ui, text::muted, saving.unwrap_or(&remark));
         let is_pressed = Button::primary(&label).ignores_enter().why_not(why_not).ui(ui).clicked();
-        if is_pressed && !cx.page_state.replies.recording.is_running() {
+        if is_pressed && saving.is_none() {
             let attaches_originals = cx.page_state.replies.attaches_originals;
             cx.page_state.replies.recording =
                 cx.start(RecordReplies { attaches_originals, ..ready.clone() });

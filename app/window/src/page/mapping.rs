@@ -77,6 +77,8 @@ pub struct MappingPage {
     shows_cells: bool,
     /// Height of the parts below the table in the last frame.
     height_below: f32,
+    /// Whether the import is being written, which neither button can change.
+    pub is_saving: bool,
 }
 
 /// The last egui pass in which the page was drawn. It is stored in egui's memory under `Id::NULL`.
@@ -101,6 +103,7 @@ impl MappingPage {
             earlier: Vec::new(),
             table: Box::default(),
             height_below: 0.0,
+            is_saving: false,
         }
     }
 
@@ -229,13 +232,14 @@ impl MappingPage {
         let view = &self.shown.view;
         let row = ui.max_rect();
         let reading = self.next.is_running().then_some(tr!("mapping-reading"));
-        let why_not = reading.or(view.obstacle.as_deref()).or(why_not);
+        let saving = self.is_saving.then_some(tr!("mapping-saving"));
+        let why_not = saving.or(reading).or(view.obstacle.as_deref()).or(why_not);
         let mut end = None;
         let mut undoes = false;
         let buttons = layout::at_right(ui, |ui| {
             let undo = Button::icon_only(icon::UNDO_2, tr!("mapping-undo"));
             undoes = !self.earlier.is_empty() && undo.ui(ui).clicked();
-            if Button::secondary(tr!("widgets-cancel")).ui(ui).clicked() {
+            if Button::secondary(tr!("widgets-cancel")).why_not(saving).ui(ui).clicked() {
                 end = Some(MappingEnd::Cancel);
             }
             if Button::primary(&view.action).ignores_enter().why_not(why_not).ui(ui).clicked() {

@@ -16,6 +16,7 @@ use std::{path::PathBuf, sync::Arc};
 use egui::{Align, Layout, ScrollArea, Ui, UiBuilder, Vec2};
 use muster_base::{
     ids::{ActionId, ReviewId},
+    progress::WorkProgress,
     time::Date,
 };
 use muster_core::{
@@ -30,7 +31,7 @@ use muster_report::{
     ReportFormat, ReportKind,
     share::{ReportSaved, ShareReport},
 };
-use muster_system::{local_time, progress::WorkProgress};
+use muster_system::local_time;
 
 use super::PageState;
 use crate::{

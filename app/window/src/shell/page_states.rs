@@ -1,6 +1,6 @@
 //! The state of all pages, and its exchange when another workspace is shown.
 
-use std::{collections::BTreeMap, mem::swap};
+use std::{collections::BTreeMap, mem::swap, sync::Arc};
 
 use muster_base::ids::ReviewId;
 use muster_core::navigation::{guide::Guide, screen::Screen};
@@ -83,8 +83,8 @@ pub type ShellContext<'a> = PageContext<'a, ShellState>;
 
 /// The contexts that the shell passes to the pages.
 impl ShellContext<'_> {
-    pub(crate) fn agenda(&self) -> home::data::Agenda {
-        home::data::Agenda::new(self)
+    pub(crate) fn agenda(&mut self) -> Arc<home::data::Agenda> {
+        home::data::Agenda::current(&mut self.for_home())
     }
 
     pub(crate) fn for_home(&mut self) -> PageContext<'_, home::HomeState> {

@@ -129,10 +129,10 @@ fn draw_item(
 /// Returns the [`badge`] of `screen`. It is computed once for each snapshot, since some walk
 /// through all answers.
 fn cached_badge(screen: Screen, cx: &mut ShellContext<'_>) -> Arc<Option<String>> {
-    // Home counts the dates of all workspaces.
-    let Some(synced) = cx.synced_workspace().filter(|_| screen != Screen::Home) else {
-        return Arc::new(badge(screen, cx));
-    };
+    if screen == Screen::Home {
+        return Arc::new(cx.agenda().describe_due());
+    }
+    let Some(synced) = cx.synced_workspace() else { return Arc::default() };
     let key = (cx.review().map(|it| it.id), quarter_hour(cx));
     let mut memo = cx.page_state.badges.remove(&screen).unwrap_or_default();
     let badge = memo.get_or_compute(synced, key, || badge(screen, cx));
@@ -142,9 +142,6 @@ fn cached_badge(screen: Screen, cx: &mut ShellContext<'_>) -> Arc<Option<String>
 
 /// Returns the state of the step that `screen` is about, in a few words.
 fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
-    if screen == Screen::Home {
-        return cx.agenda().describe_due();
-    }
     let (workspace, review) = cx.workspace().zip(cx.review())?;
     let count = |Progress { answered, total }| {
         (total > 0).then(|| tr!("shell-count", n = answered, of = total))

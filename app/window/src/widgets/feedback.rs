@@ -1,8 +1,8 @@
 //! Cards, banners and hints for errors, warnings and other information.
 
 use egui::{Response, Role, Ui, WidgetInfo};
+use muster_base::progress::WorkProgress;
 use muster_core::text::{advice::Advice, i18n::tr};
-use muster_system::progress::WorkProgress;
 
 use super::{Button, layout, paint, text};
 use crate::theme::{self, icon};

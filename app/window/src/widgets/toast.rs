@@ -18,6 +18,8 @@ pub enum ToastKind {
     Warning,
     /// An error. It stays until it is closed.
     Error,
+    /// Work that goes on. Its last button cancels it.
+    Waiting,
 }
 
 /// One message.
@@ -114,13 +116,19 @@ fn draw_toast(ui: &mut Ui, toast: &Toast<'_>) -> Option<ToastAction> {
         ToastKind::Done => (icon::CIRCLE_CHECK, colors.selected),
         ToastKind::Warning => (icon::TRIANGLE_ALERT, colors.warn),
         ToastKind::Error => (icon::CIRCLE_ALERT, colors.bad),
+        ToastKind::Waiting => (icon::LOADER, colors.selected),
     };
     let close = tr!("widgets-close-message", what = toast.headline);
     let offers = toast.offers.iter().enumerate();
     let mut buttons: Vec<_> = offers
         .map(|(index, it)| (Button::secondary(it), ToastAction::Offer(toast.id, index)))
         .collect();
-    buttons.push((Button::icon_only(icon::X, &close).hint(""), ToastAction::Close(toast.id)));
+    let last = if toast.tone == ToastKind::Waiting {
+        Button::secondary(tr!("widgets-cancel")).ignores_enter()
+    } else {
+        Button::icon_only(icon::X, &close).hint("")
+    };
+    buttons.push((last, ToastAction::Close(toast.id)));
     let buttons_width: f32 =
         buttons.iter().map(|(button, _)| button.width(ui) + ui.spacing().item_spacing.x).sum();
     let mut pressed = None;
@@ -147,7 +155,8 @@ fn draw_toast(ui: &mut Ui, toast: &Toast<'_>) -> Option<ToastAction> {
             });
         });
     let announcement = format!("{} {}", toast.headline, toast.remedy);
-    shown.response.widget_info(|| WidgetInfo::labeled(Role::Alert, true, announcement.trim()));
+    let role = if toast.tone == ToastKind::Waiting { Role::Status } else { Role::Alert };
+    shown.response.widget_info(|| WidgetInfo::labeled(role, true, announcement.trim()));
     text::announce(&shown.response, announcement.trim());
     pressed
 }

@@ -18,7 +18,7 @@ use crate::{
     bridge::requests::ReadRequestBook,
     collect::PageState,
     command::Effect,
-    files,
+    files::{self, reading::FileReading},
     page::{PageContext, rights},
     route::Route,
     state::toasts::ToastKind,
@@ -138,8 +138,11 @@ fn next_stage(
             return begin_reading(ctx, cx, source, book.map_err(|it| it.headline)?);
         }
         ReadingStage::Reading(mut task) => {
-            let Some(received) = task.take() else { return Ok(ReadingStage::Reading(task)) };
-            show_replies(cx, received?)?;
+            if task.poll().is_running() {
+                return Ok(ReadingStage::Reading(task));
+            } else if let Some(received) = task.take() {
+                show_replies(cx, received?)?;
+            }
         }
     }
     Ok(ReadingStage::Idle)
@@ -158,6 +161,8 @@ fn begin_reading(
     let now = cx.now;
     let today = local_time::local_day(now);
     let pasted = tr!("reply-pasted");
+    let sentence = tr!("files-reading-replies");
+    let own_ctx = ctx.clone();
     let read = move || {
         let context = IntakeContext {
             workspace: &workspace,
@@ -167,10 +172,12 @@ fn begin_reading(
             today,
             now,
         };
-        Some(Ok(match source {
-            ReplySource::Files(paths) => read_files(context, &paths),
-            ReplySource::Pasted(text) => read_pasted(context, pasted, &text),
-        }))
+        FileReading::run(&own_ctx, sentence.to_owned(), || {
+            Ok(match source {
+                ReplySource::Files(paths) => read_files(context, &paths),
+                ReplySource::Pasted(text) => read_pasted(context, pasted, &text),
+            })
+        })
     };
     Ok(ReadingStage::Reading(Task::spawn(ctx.clone(), read)))
 }

@@ -181,7 +181,7 @@ impl ReportInput {
             profile_dir: self.data_dir.filter(|_| form.uses_profile),
             file: None,
             overwrite: Overwrite::Allowed,
-            progress: muster_system::progress::WorkProgress::default(),
+            progress: muster_base::progress::WorkProgress::default(),
         }
     }
 }

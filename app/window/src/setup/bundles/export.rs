@@ -3,14 +3,17 @@
 use std::path::PathBuf;
 
 use egui::Ui;
-use muster_base::ids::{MemberId, WorkspaceId};
+use muster_base::{
+    ids::{MemberId, WorkspaceId},
+    progress::WorkProgress,
+};
 use muster_core::{
     import::file_kind::FileKind,
     text::{advice::Advice, i18n::tr, labels},
     use_case::node_calls::NoteBundleSaved,
 };
 use muster_sync::node::command::ExportedFile;
-use muster_system::{output_files, progress::WorkProgress};
+use muster_system::output_files;
 
 use super::{BundleStage, DIALOG_WIDTH};
 use crate::{

@@ -5,7 +5,7 @@
 use std::path::PathBuf;
 
 use egui::{Context, Ui};
-use muster_base::ids::WorkspaceId;
+use muster_base::{ids::WorkspaceId, progress::WorkProgress};
 use muster_core::{
     collect::delivery,
     navigation::{self, screen::Screen},
@@ -43,6 +43,7 @@ use crate::{
 pub(super) struct IncomingBundle {
     bundle: LockedBundle,
     passphrase: String,
+    progress: WorkProgress,
 }
 
 impl IncomingBundle {
@@ -88,7 +89,8 @@ pub(super) fn poll_opening(
         return BundleStage::NotJoined;
     }
     let lock_kind = bundle.cover.lock_kind;
-    let incoming = IncomingBundle { bundle, passphrase: String::new() };
+    let incoming =
+        IncomingBundle { bundle, passphrase: String::new(), progress: WorkProgress::default() };
     match (is_workspace_here, lock_kind) {
         (true, LockKind::Passphrase) => BundleStage::Locked(incoming, None),
         // Without the workspace, the bundle may be the reply to this device's request to join.
@@ -99,7 +101,7 @@ pub(super) fn poll_opening(
 
 fn begin_import(cx: &mut PageContext<'_, PageState>, incoming: IncomingBundle) -> BundleStage {
     let passphrase = incoming.passphrase();
-    let file = incoming.bundle.file.clone();
+    let file = incoming.bundle.file.clone().with_progress(&incoming.progress);
     BundleStage::Importing(
         incoming,
         cx.start(ImportBundle { file, passphrase, mode: BundleImportMode::Apply }),
@@ -158,10 +160,18 @@ pub(super) fn draw_import_progress(
 ) -> BundleStage {
     match task.take() {
         None => {
-            dialog::progress(ui, tr!("bundles-bundle"), tr!("bundles-taking"));
+            dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
+                feedback::cancellable(ui, tr!("bundles-taking"), &incoming.progress);
+                None::<()>
+            });
             BundleStage::Importing(incoming, task)
         }
         Some(Ok(imported)) => finish_import(cx, imported),
+        Some(Err(_)) if incoming.progress.is_cancelled() => {
+            cx.page_state.bundles.backup = None;
+            cx.show_warning(tr!("bundles-stopped"), tr!("bundles-stopped-remedy"));
+            BundleStage::Closed
+        }
         // The passphrase can be typed again; other errors are final.
         Some(Err(advice)) if incoming.bundle.cover.lock_kind == LockKind::Passphrase => {
             BundleStage::Locked(incoming, Some(advice))

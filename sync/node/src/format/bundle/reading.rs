@@ -9,7 +9,11 @@ use std::{
 };
 
 use age::stream::StreamReader;
-use muster_base::{encoding::to_postcard, ids::WorkspaceId};
+use muster_base::{
+    encoding::to_postcard,
+    ids::WorkspaceId,
+    progress::{CountedWork, WorkProgress},
+};
 
 use super::{
     BundleCover, BundleError, BundleKeys, LockKind, MAGIC, MAX_BUNDLE, MAX_CONTENT, MAX_NOTICE,
@@ -33,14 +37,20 @@ impl<T: BufRead + Seek> Input for T {}
 
 /// A file that may be a bundle. Its clones share their position, so only one is read at a time.
 #[derive(Clone)]
-pub enum BundleSource {
+pub struct BundleSource {
+    storage: Storage,
+    progress: WorkProgress,
+}
+
+#[derive(Clone)]
+enum Storage {
     Bytes(Arc<[u8]>),
     File(Arc<File>),
 }
 
 impl From<Vec<u8>> for BundleSource {
     fn from(bytes: Vec<u8>) -> Self {
-        Self::Bytes(bytes.into())
+        Self { storage: Storage::Bytes(bytes.into()), progress: WorkProgress::default() }
     }
 }
 
@@ -64,7 +74,7 @@ impl BundleSource {
         } else if metadata.len() > MAX_BUNDLE {
             return Err(ErrorKind::FileTooLarge.into());
         } else if metadata.is_file() {
-            Self::File(Arc::new(file))
+            Self { storage: Storage::File(Arc::new(file)), progress: WorkProgress::default() }
         } else {
             // A pipe can't be read twice.
             read_up_to(&mut start.as_slice().chain(file), MAX_BUNDLE)?.into()
@@ -72,10 +82,17 @@ impl BundleSource {
         Ok((source, start))
     }
 
+    /// Counts the reading on `progress`. Cancelling that fails the reading like a damaged file. What
+    /// was imported until then stays, and importing the file again brings the rest.
+    #[must_use]
+    pub fn with_progress(self, progress: &WorkProgress) -> Self {
+        Self { progress: progress.clone(), ..self }
+    }
+
     fn input(&self) -> io::Result<Box<dyn Input>> {
-        let mut input: Box<dyn Input> = match self {
-            Self::Bytes(bytes) => Box::new(Cursor::new(Arc::clone(bytes))),
-            Self::File(file) => Box::new(BufReader::new(Arc::clone(file))),
+        let mut input: Box<dyn Input> = match &self.storage {
+            Storage::Bytes(bytes) => Box::new(Cursor::new(Arc::clone(bytes))),
+            Storage::File(file) => Box::new(BufReader::new(Arc::clone(file))),
         };
         input.rewind()?;
         Ok(input)
@@ -101,7 +118,8 @@ impl BundleSource {
         workspace: WorkspaceId,
         keys: BundleKeys<'_>,
     ) -> Result<(OpenedBundle, AttachedFiles), BundleError> {
-        let mut content = Content::open(self.input().map_err(damaged)?, workspace, keys)?;
+        let input = self.input().map_err(damaged)?;
+        let mut content = Content::open(input, workspace, keys, &self.progress)?;
         let mut read = || {
             let records = content.read_list()?;
             let remaining = content.read_length()?;
@@ -141,6 +159,8 @@ struct Content<R> {
     version: u8,
     cover: BundleCover,
     stream: StreamReader<R>,
+    /// The bytes of both readings.
+    work: CountedWork,
 }
 
 impl<R: BufRead + Seek> Content<R> {
@@ -149,6 +169,7 @@ impl<R: BufRead + Seek> Content<R> {
         mut input: R,
         workspace: WorkspaceId,
         keys: BundleKeys<'_>,
+        progress: &WorkProgress,
     ) -> Result<Self, BundleError> {
         let start = read_up_to(&mut input, START).map_err(damaged)?;
         let (version, _) = strip_header(&start, MAGIC)?;
@@ -176,14 +197,15 @@ impl<R: BufRead + Seek> Content<R> {
             AgeFileError::TooLong => BundleError::TooLarge,
         })?;
         // This decrypts only the last chunk, so a file that is cut off or too long is refused at once.
-        if stream.seek(SeekFrom::End(0)).map_err(damaged)? > MAX_CONTENT {
+        let length = stream.seek(SeekFrom::End(0)).map_err(damaged)?;
+        if length > MAX_CONTENT {
             return Err(BundleError::TooLarge);
         }
         let expected = to_postcard(&(version, cover));
         let mut repeated = vec![0; expected.len()];
         stream.rewind().and_then(|()| stream.read_exact(&mut repeated)).map_err(damaged)?;
         if repeated == expected {
-            Ok(Self { version, cover, stream })
+            Ok(Self { version, cover, stream, work: progress.count_to(length.saturating_mul(2)) })
         } else {
             Err(BundleError::Damaged)
         }
@@ -205,6 +227,7 @@ impl<R: BufRead + Seek> Content<R> {
         let mut bytes = Vec::with_capacity(usize::try_from(length.min(MAX_RESERVED)).unwrap_or(0));
         let mut rest = self.stream.by_ref().take(length);
         rest.read_to_end(&mut bytes)?;
+        self.work.advance(bytes.len())?;
         if rest.limit() == 0 { Ok(bytes) } else { Err(ErrorKind::UnexpectedEof.into()) }
     }
 
@@ -253,7 +276,7 @@ pub fn open_bundle(
     workspace: WorkspaceId,
     keys: BundleKeys<'_>,
 ) -> Result<OpenedBundle, BundleError> {
-    let mut content = Content::open(Cursor::new(bytes), workspace, keys)?;
+    let mut content = Content::open(Cursor::new(bytes), workspace, keys, &WorkProgress::default())?;
     let records = content.read_list().map_err(damaged)?;
     let files = content.read_list().map_err(damaged)?;
     let receipt = content.read_receipt().map_err(damaged)?;

@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use expect_test::expect;
 use muster_base::{
     ids::{EnvelopeId, WorkspaceId},
+    progress::WorkProgress,
     time::Timestamp,
 };
 use proptest::prelude::*;
 
 use super::{
-    BundleContent, BundleCover, BundleError, BundleKeys, BundleLock, LockKind, MAGIC, Passphrase,
-    open_bundle, pack_bundle,
+    BundleContent, BundleCover, BundleError, BundleKeys, BundleLock, BundleSource, LockKind, MAGIC,
+    Passphrase, open_bundle, pack_bundle,
 };
 use crate::format::{
     envelope::{EnvelopeKind, HeaderFields, seal_envelope},
@@ -78,6 +79,32 @@ fn a_member_device_opens_a_bundle_made_for_it() {
             is_for_devices: true
         }
     );
+}
+
+#[test]
+fn both_readings_of_a_bundle_are_counted_and_can_be_cancelled() {
+    let (identity, records, files) = (ana(), records(), vec![vec![7; 100_000]; 4]);
+    let card = identity.device_card("laptop");
+    let lock = BundleLock::Devices(vec![&card.recipient]);
+    let content = BundleContent { files: &files, ..content(&records) };
+    let source =
+        BundleSource::from(pack_bundle(workspace_id(), CREATED, &lock, content, &[]).unwrap());
+    let keys = BundleKeys { identity: &identity, passphrase: None };
+    let progress = WorkProgress::default();
+    let counted = source.clone().with_progress(&progress);
+
+    let (_, mut attached) = counted.decrypt(workspace_id(), keys).unwrap();
+    assert_eq!(progress.percent(), Some(49));
+    assert_eq!(attached.next().unwrap().unwrap(), files[0]);
+    assert_eq!(progress.percent(), Some(62));
+    progress.cancel();
+    assert!(attached.next().unwrap().is_err());
+    drop(attached);
+    assert!(counted.decrypt(workspace_id(), keys).is_err());
+    assert_eq!(progress.percent(), None);
+
+    let (_, attached) = source.decrypt(workspace_id(), keys).unwrap();
+    assert_eq!(attached.map(Result::unwrap).collect::<Vec<_>>(), files);
 }
 
 #[test]
