@@ -281,7 +281,7 @@ fn not_opened(path: &Path, err: &io::Error) -> String {
 }
 
 /// Reads a file of at most 8 MB.
-pub fn read_small_file(path: &Path) -> Result<FileContent, String> {
+fn read_small_file(path: &Path) -> Result<FileContent, String> {
     read_within(path, MAX_SMALL_FILE)
 }
 

@@ -98,6 +98,7 @@ brief-refusal-no-title = eine Feststellung braucht einen Titel oder eine Frage, 
 brief-rights-judge = nur Moderation und Leitung schreiben Zusammenfassung, Feststellungen und Prüfungen
 brief-limited-summary = die Zusammenfassung
 brief-limited-paragraph = der Absatz
+brief-limited-sections = der Text Ihrer eigenen Abschnitte
 brief-limited-finding = ein Text einer Feststellung oder Prüfung
 brief-limited-title = ein Titel, Name oder Vermerk
 

@@ -101,6 +101,7 @@ brief-refusal-no-title = a finding needs a title, or a question that is rated be
 brief-rights-judge = only facilitators and owners write the summary, findings and checks
 brief-limited-summary = the summary
 brief-limited-paragraph = the paragraph
+brief-limited-sections = the text of your own sections
 brief-limited-finding = a text of a finding or check
 brief-limited-title = a title, name or mark
 

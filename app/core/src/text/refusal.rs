@@ -260,6 +260,7 @@ fn limited_text_name(it: LimitedText) -> &'static str {
         LimitedText::CorrectionReason => tr!("correct-limited-reason"),
         LimitedText::SignOffNote => tr!("explain-limited-sign-off-note"),
         LimitedText::Paragraph => tr!("brief-limited-paragraph"),
+        LimitedText::Sections => tr!("brief-limited-sections"),
         LimitedText::Summary => tr!("brief-limited-summary"),
         LimitedText::Finding => tr!("brief-limited-finding"),
         LimitedText::Title => tr!("brief-limited-title"),

@@ -54,8 +54,6 @@ use crate::{
     table::{self, cell, cell_values, level_heading::LevelHeading, workbook as books},
 };
 
-/// Maximum size of a sheet, in bytes.
-pub const MAX_BYTES: usize = 16 << 20;
 /// Maximum length of a cell, in bytes.
 pub const MAX_CELL: usize = 64 << 10;
 /// Maximum number of reported problems. One more line tells how many others there are.
@@ -191,8 +189,8 @@ fn read_rows<'a>(
     framework: &'a Framework,
     respondent: Option<&'a str>,
 ) -> Result<rows::AnswerSheetReader<'a>, Vec<SheetProblem>> {
-    if bytes.len() > MAX_BYTES {
-        let limit = MAX_BYTES >> 20;
+    if bytes.len() > crate::MAX_BYTES {
+        let limit = crate::MAX_BYTES >> 20;
         return Err(vec![SheetProblem::file_problem(
             &format!("the sheet is larger than {limit} MiB"),
             "",

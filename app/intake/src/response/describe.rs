@@ -16,7 +16,7 @@ use super::{
     preview::{AnswerChange, IntakeObstacle, PreviewRow, PreviewedResponse, RowState},
     sender::{DoubtReason, SenderDoubt},
 };
-use crate::response::reader::{FileProblem, FileProblemReason};
+use crate::response::reader::{FileProblem, FileProblemReason, MAX_FILES};
 
 /// Summarizes a response: “9 answers by Ben Adler, 1 unclear, 2 differ from earlier ones”.
 pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
@@ -237,7 +237,7 @@ pub fn file_problem(problem: &FileProblem) -> String {
         FileProblemReason::StatusReply => tr!("status-reply-unread", name = name),
         FileProblemReason::Table => tr!("tables-import-alone", name = name),
         FileProblemReason::TooLarge => tr!("ask-file-large", name = name),
-        FileProblemReason::TooManyFiles => tr!("ask-file-many", name = name),
+        FileProblemReason::TooManyFiles => tr!("ask-file-many", name = name, most = MAX_FILES),
         FileProblemReason::NoFile => tr!("ask-file-link", name = name),
         FileProblemReason::Unknown => tr!("ask-file-unknown", name = name),
         FileProblemReason::Damaged => tr!("ask-file-damaged", name = name),

@@ -97,7 +97,8 @@ fn table_reader(
     let history = workspace.as_ref().map(|it| cx.call(ReadGuestHistory { workspace: it.id }));
     let data_dir = cx.state.data_dir.clone();
     move |path| {
-        let bytes = files::read_small_file(path)?.bytes;
+        let limit = u64::try_from(muster_formats::MAX_BYTES).unwrap_or(u64::MAX);
+        let bytes = files::read_within(path, limit)?.bytes;
         let source = SourceFile {
             path: &path.file_name().unwrap_or_default().to_string_lossy(),
             bytes: &bytes,

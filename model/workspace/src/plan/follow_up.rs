@@ -161,8 +161,11 @@ impl Intent for WriteParagraph {
         let text = self.text.trim().to_owned();
         context.workspace.may(permission_to_write(&text, self.review))?;
         let is_sections = self.dimension == sections_place();
-        let most = if is_sections { MAX_SECTIONS } else { MAX_PARAGRAPH };
-        LimitedText::Paragraph.check_length(&text, most)?;
+        if is_sections {
+            LimitedText::Sections.check_length(&text, MAX_SECTIONS)?;
+        } else {
+            LimitedText::Paragraph.check_length(&text, MAX_PARAGRAPH)?;
+        }
         let review = context.workspace.review(self.review)?;
         let key = FollowUpKey::Paragraph(review.id, self.dimension.clone());
         // Without an entry, the sections of the review before would come back.

@@ -255,6 +255,8 @@ pub enum LimitedText {
     Summary,
     /// The paragraph on a dimension.
     Paragraph,
+    /// The user's own sections of a report.
+    Sections,
     /// The observation or next step of a finding.
     Finding,
     /// A text of one line in the judgement.

@@ -234,7 +234,7 @@ async fn record_table(
 
 /// Reads a sheet from a file, or from standard input if `file` is `-`.
 pub(crate) fn read_sheet_file(file: &Path) -> Result<Vec<u8>, Failure> {
-    let limit = u64::try_from(sheet::MAX_BYTES).unwrap_or(u64::MAX);
+    let limit = u64::try_from(muster_formats::MAX_BYTES).unwrap_or(u64::MAX);
     if file.as_os_str() == "-" { files::read_stdin(limit) } else { files::read_file(file, limit) }
 }
 
