@@ -63,8 +63,8 @@ fn every_test_of_a_law_exists() {
     find_files(&root().join("tests/laws"), "rs", &mut files);
     find_files(&root().join("tests/acceptance"), "rs", &mut files);
     let code: String = files.iter().map(|it| fs::read_to_string(it).unwrap()).collect();
-    let page = read("docs/testing.md");
-    let names: Vec<&str> = quoted(page.split_once("| Law |").unwrap().1).collect();
+    let laws = read("tests/laws/main.rs");
+    let names: Vec<&str> = quoted(laws.split_once("Laws 7 and 8").unwrap().0).collect();
     let missing: Vec<_> = names.iter().filter(|it| !code.contains(&format!("fn {it}("))).collect();
     assert!(names.len() > 30 && missing.is_empty(), "{missing:?}");
 }

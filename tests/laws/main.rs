@@ -1,24 +1,42 @@
 //! The laws of a true result, held against random series of reviews.
 //!
 //! 1. If nothing changed, no change is reported. Time alone never raises a rating.
-//! 2. “Up”, “better” and “same” need like with like.
-//! 3. No claim outranks a check.
-//! 4. Every count, total and date is the same wherever it appears.
-//! 5. Nothing is printed that no person said.
-//! 6. Too few answers give no tier.
-//! 7. Signed stays, and every output of a correction says that it is one.
-//! 8. No deliverable says who answered what.
+//!    `nothing_changed_so_nothing_is_reported`, `time_alone_raises_no_rating`.
+//! 2. “Up”, “better” and “same” need like with like. `a_change_has_its_cause`,
+//!    `only_progress_is_called_progress`.
+//! 3. No claim outranks a check. `what_was_seen_outranks_claims`,
+//!    `proposals_are_the_failures_and_the_worst_gaps`.
+//! 4. Every count, total and date is the same wherever it appears. `the_plan_has_the_same_figures`,
+//!    `home_has_the_same_figures`, `have_the_same_figures`, `the_page_does_not_contradict_itself`,
+//!    `every_count_has_its_whole`, `is_true`.
+//! 5. Nothing is printed that no person said. `no_one_is_told_what_no_one_said`,
+//!    `fixes_are_counted_and_have_no_day`.
+//! 6. Too few answers give no tier. `too_few_answers_give_no_tier`.
+//! 7. Signed stays, and every output of a correction says that it is one. `signed_stays_as_signed`,
+//!    `the_signed_version_has_its_own_list`, `the_first_version_never_ages`, `name_a_correction`.
+//! 8. No deliverable says who answered what. `no_deliverable_says_who_answered_what`.
 //! 9. The plan remembers, and has one total. “Was” is a figure that was signed or sent.
+//!    `the_plan_remembers`, `dates_and_costs_are_those_entered`, `no_signed_finding_vanishes`.
 //! 10. No finding changes its state without a click, and no state of a finding changes a rating.
-//! 11. The worst is on the page.
-//! 12. A lower rating never gives a better page.
+//!     `no_finding_changes_without_a_click`, `no_finding_changes_a_rating`.
+//! 11. The worst is on the page. `proposals_are_the_failures_and_the_worst_gaps`,
+//!     `gaps_without_a_row_are_counted`, `name_the_worst`,
+//!     `the_worst_comes_first_in_each_of_three_reviews`.
+//! 12. A lower rating never gives a better page. `a_lower_rating_gives_no_better_page`,
+//!     `a_finding_has_the_severity_of_its_gap`.
 //! 13. No judgement of the lead or missing answer is a strength or progress.
-//! 15. Nothing done after a signature changes the signed report. An output that differs from it says
-//!     that it is an update.
-//! 16. No check is lost or borrowed.
+//!     `a_judgement_is_no_strength_or_progress`, `silence_fixes_nothing`,
+//!     `a_rise_by_other_people_is_no_change`.
+//! 15. Nothing done after a signature changes the signed report. An output that differs from it
+//!     says that it is an update. `reprint`, `save_update`, `no_signed_finding_vanishes`.
+//! 16. No check is lost or borrowed. `no_check_is_lost_or_borrowed`.
 //! 17. Every subject that fell by a whole level is named or counted as rated lower.
+//!     `every_fall_is_named_or_counted`, `name_the_worst`.
 //! 18. A person's sentence is printed whole or not at all, and no stock sentence describes the same
-//!     thing beside it.
+//!     thing beside it. `no_sentence_is_cut`, `no_stock_sentence_stands_beside_her_words`.
+//!
+//! Laws 7 and 8 apply to every sentence of the brief. Every kind of sentence that Muster writes to a
+//! file needs a test.
 //!
 //! Law 14, that no answer is recorded unless its person gave or confirmed it, is in
 //! `acceptance/intake/confirmed_answers.rs` and `journeys/words_in_view.rs`.

@@ -142,6 +142,29 @@ pub struct FindingRecord {
 }
 
 /// Key of a [`FindingEntry`].
+///
+/// # Adding a field
+///
+/// **Never store a new field in the record**, as `consequence` is. An older Muster rewrites the record
+/// at every edit, and drops what it doesn't know. It keeps an unknown entry.
+///
+/// Add a variant here, before `State`: `ListedFinding::new` reads only the range from `Record` to
+/// `State`. Add one to [`FindingEntry`], and a field with `#[serde(skip)]` to [`FindingRecord`]. The
+/// compiler then names the validation and the conflicts. It doesn't name these places:
+///
+/// - Three store only a record, and must store the entry too: `ChangeFinding::prepare`, `carry_over.rs`
+///   for a new edition, and `continuation.rs` for a new organisation.
+/// - `is_unworded`, if the text describes the fault. A finding without words drops to Low once its
+///   rating recovers.
+/// - `BriefFinding`, whose `details` are the lines of `muster finding list` and of the slides' notes.
+/// - `FindingText` and `plan/details.rs` in the window, and `FindingOptions` in the command line.
+/// - `finding_sheet` in the report and in the workbook, `finding` in `result/export.rs`, and perhaps the
+///   plan's spreadsheet. The board summary has no room for further texts.
+/// - The labels in `brief.ftl`, and the column in `results.ftl`.
+/// - `edit_texts.rs`, `full_review` and `plan/findings.rs` in the acceptance tests.
+///
+/// `legacy`, the `Finding` of the scoring and the golden files describe older data, so they only get
+/// the field's empty value. No rating depends on a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FindingField {
