@@ -90,7 +90,9 @@ def in_client(device: Device, number: int = 1) -> Device:
 
 
 def add_client(device: Device, number: int, shape: Shape) -> None:
-    device.run("init", f"Client {number}", "--me", "Ana", "--framework", "catalog.json" if shape.questions else shape.framework)
+    if shape.questions:
+        device.run("framework", "import", "catalog.json", "--yes")
+    device.run("init", f"Client {number}", "--me", "Ana", "--framework", "controls" if shape.questions else shape.framework)
     client = in_client(device, number)
     questions = scored_questions(client)
     for review in range(shape.reviews):
