@@ -29,6 +29,7 @@ use muster_system::{
 use self::reading::FileReading;
 use crate::{
     command::{Effect, Effects},
+    page::long_work,
     task::Task,
     theme::icon,
     widgets::{Button, feedback},
@@ -336,7 +337,7 @@ impl FileSaving {
             feedback::error_card(ui, sentence, tr!("bundles-another-place"), None);
         }
         if self.progress.percent().is_some() {
-            feedback::cancellable(ui, tr!("bundles-being-saved"), &self.progress);
+            long_work::cancellable(ui, tr!("bundles-being-saved"), &self.progress);
         }
         let busy = self.running.is_running().then_some(tr!("bundles-being-saved"));
         Button::primary(tr!("bundles-save")).icon(icon::SAVE).why_not(busy)

@@ -24,6 +24,7 @@ pub mod filter;
 pub mod keys;
 pub mod levels;
 pub mod long_list;
+pub mod long_work;
 pub mod mapping;
 pub mod memo;
 pub mod menus;

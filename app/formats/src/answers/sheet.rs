@@ -189,8 +189,8 @@ fn read_rows<'a>(
     framework: &'a Framework,
     respondent: Option<&'a str>,
 ) -> Result<rows::AnswerSheetReader<'a>, Vec<SheetProblem>> {
-    if bytes.len() > crate::MAX_BYTES {
-        let limit = crate::MAX_BYTES >> 20;
+    if bytes.len() > crate::file::MAX_BYTES {
+        let limit = crate::file::MAX_BYTES >> 20;
         return Err(vec![SheetProblem::file_problem(
             &format!("the sheet is larger than {limit} MiB"),
             "",

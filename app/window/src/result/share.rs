@@ -37,7 +37,7 @@ use super::PageState;
 use crate::{
     command::Effects,
     files,
-    page::{PageContext, memo::PageMemo, names},
+    page::{PageContext, long_work, memo::PageMemo, names},
     route::Route,
     task::Task,
     theme::{self, icon},
@@ -467,7 +467,7 @@ fn start_export(
 
 fn draw_export_state(ui: &mut Ui, state: &ShareState, effects: &mut Effects) {
     if state.running_export.is_running() {
-        feedback::cancellable(ui, tr!("report-being-written"), &state.progress);
+        long_work::cancellable(ui, tr!("report-being-written"), &state.progress);
         ui.add_space(theme::XS);
     }
     match &state.result {

@@ -1,7 +1,6 @@
 //! Cards, banners and hints for errors, warnings and other information.
 
 use egui::{Response, Role, Ui, WidgetInfo};
-use muster_base::progress::WorkProgress;
 use muster_core::text::{advice::Advice, i18n::tr};
 
 use super::{Button, layout, paint, text};
@@ -143,22 +142,6 @@ fn draw_banner(
 
 /// Time between two updates of a share that is done.
 pub const PROGRESS_PACE: std::time::Duration = std::time::Duration::from_millis(250);
-
-/// Like [`waiting`], with the share that is done and a button that cancels the work.
-pub fn cancellable(ui: &mut Ui, message: &str, progress: &WorkProgress) {
-    ui.ctx().request_repaint_after(PROGRESS_PACE);
-    ui.horizontal_wrapped(|ui| {
-        waiting(ui, message);
-        if let Some(percent) = progress.percent() {
-            text::muted(ui, &tr!("widgets-percent-done", n = percent));
-        }
-        if !progress.is_cancelled()
-            && Button::secondary(tr!("widgets-cancel")).ignores_enter().ui(ui).clicked()
-        {
-            progress.cancel();
-        }
-    });
-}
 
 /// A sentence that is shown while the user has to wait. Its icon isn't animated.
 pub fn waiting(ui: &mut Ui, message: &str) -> Response {

@@ -20,10 +20,10 @@ use crate::{
     bridge::requests::ExportBundle,
     command::Effect,
     files,
-    page::PageContext,
+    page::{PageContext, long_work},
     setup::PageState,
     task::Task,
-    widgets::{dialog, feedback},
+    widgets::dialog,
 };
 
 /// The workspace and the readers of a bundle that the node packs.
@@ -134,7 +134,7 @@ pub(super) fn draw_saving(
             // Until the user has chosen a path, nothing is counted.
             if packed.progress.percent().is_some() {
                 dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
-                    feedback::cancellable(ui, tr!("bundles-being-saved"), &packed.progress);
+                    long_work::cancellable(ui, tr!("bundles-being-saved"), &packed.progress);
                     None::<()>
                 });
             }

@@ -26,7 +26,7 @@ use super::{
 };
 use crate::{
     command::Effect,
-    page::PageContext,
+    page::{PageContext, long_work},
     setup::PageState,
     state::toasts::ToastKind,
     task::Task,
@@ -161,7 +161,7 @@ pub(super) fn draw_import_progress(
     match task.take() {
         None => {
             dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
-                feedback::cancellable(ui, tr!("bundles-taking"), &incoming.progress);
+                long_work::cancellable(ui, tr!("bundles-taking"), &incoming.progress);
                 None::<()>
             });
             BundleStage::Importing(incoming, task)
