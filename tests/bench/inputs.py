@@ -74,11 +74,11 @@ def write_answers(path: Path, questions: list[Any], people: int) -> None:
     write_table(path, rows)
 
 
-def write_plan(path: Path, questions: list[Any], count: int) -> None:
+def write_plan(path: Path, questions: list[Any], numbers: range) -> None:
     def row(n: int) -> Sequence[object]:
         return ("", f"{words(6)} {n}", "open", f"Guest {n % 2}", f"2040-{n % 12 + 1:02}-15", questions[n % len(questions)]["id"], words(12), f"{n}00 EUR")
 
-    write_table(path, [("id", "title", "status", "owner", "due", "node", "description", "cost"), *map(row, range(count))])
+    write_table(path, [("id", "title", "status", "owner", "due", "node", "description", "cost"), *map(row, numbers)])
 
 
 def scored_questions(device: Device) -> list[Any]:
@@ -114,8 +114,10 @@ def build(device: Device, shape: Shape) -> None:
     for n in range(shape.findings):
         about = questions[n % len(questions)]["id"]
         client.run("finding", "add", f"{words(6)} {n}", "--about", about, "--observed", words(30), "--severity", "medium" if n % 5 else "high")
-    write_plan(device.folder / "plan.csv", questions, shape.findings)
-    client.run("import", "plan.csv", "--accept", "--yes")
+    # 0.5.0 refuses 300 actions at once.
+    for first in range(0, shape.findings, 100):
+        write_plan(device.folder / "plan.csv", questions, range(first, min(first + 100, shape.findings)))
+        client.run("import", "plan.csv", "--accept", "--yes")
     for first in range(0, shape.attachments, 5):
         scans = [device.folder / f"scan-{n}.pdf" for n in range(first, min(first + 5, shape.attachments))]
         for scan in scans:
@@ -125,4 +127,4 @@ def build(device: Device, shape: Shape) -> None:
             scan.unlink()
     # These are imported when commands are timed.
     write_answers(device.folder / "answers.csv", questions, shape.people)
-    write_plan(device.folder / "plan.csv", questions, shape.findings)
+    write_plan(device.folder / "plan.csv", questions, range(shape.findings))
