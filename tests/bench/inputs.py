@@ -127,4 +127,4 @@ def build(device: Device, shape: Shape) -> None:
             scan.unlink()
     # These are imported when commands are timed.
     write_answers(device.folder / "answers.csv", questions, shape.people)
-    write_plan(device.folder / "plan.csv", questions, range(shape.findings))
+    write_plan(device.folder / "plan.csv", questions, range(shape.findings, shape.findings * 4 // 3 + 1))

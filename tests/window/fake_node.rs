@@ -62,6 +62,8 @@ use muster_window::bridge::{
 /// State of the fake node, and the requests it received.
 #[derive(Debug, Default)]
 pub(super) struct FakeNodeState {
+    /// Milliseconds by which the clock is past [`NOW`].
+    pub(super) elapsed: u64,
     /// State that the window shows.
     pub(super) node_state: Arc<NodeState>,
     /// Received requests, in order.
@@ -303,7 +305,7 @@ impl NodeBridge for FakeNode {
         let mut node = self.0.borrow_mut();
         let text = format!("{call:?}");
         let call: Box<dyn Any> = call;
-        if let Some(Call { request: Save(prepared), .. }) = call.downcast_ref::<Call<Save>>() {
+        if let Some(Call { request: Save(prepared, _), .. }) = call.downcast_ref::<Call<Save>>() {
             let workspace = prepared.workspace_id().unwrap();
             let changeset = prepared.changes();
             let describe = |edit| format!("Edit {{ workspace: {workspace:?}, edit: {edit:?} }}");
@@ -334,7 +336,7 @@ impl NodeBridge for FakeNode {
     }
 
     fn now(&self) -> Timestamp {
-        NOW
+        NOW.plus_millis(self.0.borrow().elapsed)
     }
 
     fn stop(&mut self) {}

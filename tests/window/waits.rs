@@ -3,11 +3,17 @@
 use std::sync::mpsc;
 
 use egui_kittest::Harness;
-use muster_base::work::{self, Work};
+use muster_base::{
+    ids::ReviewId,
+    work::{self, Work},
+};
 use muster_core::navigation::screen::Screen;
-use muster_model::control::{ReviewState, op::Secrecy};
+use muster_model::{
+    content::edit::Edit,
+    control::{ReviewState, op::Secrecy},
+};
 use muster_sync::{format::address::NetworkMode, node::state::NodeState};
-use muster_window::{app::App, files};
+use muster_window::{app::App, bridge::requests::Save, files};
 
 use super::{
     fake_node, open, open_new_workspace, open_on, press, shows, shows_text,
@@ -77,4 +83,21 @@ fn a_file_that_takes_long_to_read_is_named_and_can_be_cancelled() {
         wait_until(&mut window, |it| it.state().is_idle(&it.ctx) && !shows_text(it, "Reading"));
         assert_eq!(task.take(), (!cancels).then_some(Ok(7)));
     }
+}
+
+#[test]
+fn a_change_that_takes_long_to_save_shows_its_share_and_can_be_cancelled() {
+    let (mut window, fake_node) = open_on(Screen::Plan, fake_node::several_workspaces());
+    window.state_mut().run_case(super::Unchecked(Edit::Submit(ReviewId::from_bytes([3; 16]))));
+    window.run();
+    let call = fake_node.state_mut().take_call::<Save>().unwrap();
+    let writing = call.request.1.count_to(5);
+    writing.advance(2).unwrap();
+    window.run_steps(2);
+    assert!(!shows_text(&window, "Saving…"));
+    fake_node.state_mut().elapsed = 1000;
+    window.run_steps(3);
+    assert!(shows(&window, "Saving… 40%"));
+    press(&mut window, "Cancel");
+    assert!(writing.advance(1).is_err() && !shows_text(&window, "Saving…"));
 }

@@ -2,7 +2,6 @@
 //! frame waits for it.
 
 mod chooser;
-pub mod reading;
 
 use std::{
     io,
@@ -26,10 +25,10 @@ use muster_system::{
     output_files::{self, Overwrite},
 };
 
-use self::reading::FileReading;
 use crate::{
     command::{Effect, Effects},
     page::long_work,
+    state::long_task::LongTask,
     task::Task,
     theme::icon,
     widgets::{Button, feedback},
@@ -68,7 +67,7 @@ pub fn open_with<T: Send + 'static>(
     read_with(ctx, choose_path(ctx, title, PathKind::File), make)
 }
 
-/// Waits for `path`, and runs `make` with it as a [`FileReading`].
+/// Waits for `path`, and runs `make` with it as a [`LongTask`].
 pub fn read_with<T: Send + 'static>(
     ctx: &Context,
     path: impl FnOnce() -> Option<PathBuf> + Send + 'static,
@@ -77,7 +76,7 @@ pub fn read_with<T: Send + 'static>(
     let own_ctx = ctx.clone();
     Task::spawn(ctx.clone(), move || {
         let path = path()?;
-        FileReading::run(&own_ctx, tr!("files-reading", name = name_of(&path)), || make(&path))
+        LongTask::read(&own_ctx, tr!("files-reading", name = name_of(&path)), || make(&path))
     })
 }
 

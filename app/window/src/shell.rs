@@ -20,6 +20,8 @@ mod steps;
 pub mod unsaved;
 mod versions;
 
+use std::sync::Arc;
+
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
 use muster_core::{
     collect::{
@@ -38,10 +40,10 @@ use muster_system::background::BackgroundState;
 use self::page_states::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
-    files::{self, reading::FileReading},
-    home,
+    files, home,
     route::Route,
     setup::{exchange::switches, folders},
+    state::long_task::LongTask,
     state::toasts::ToastOffer,
     theme::{self, icon},
     widgets::{
@@ -51,8 +53,8 @@ use crate::{
     },
 };
 
-/// Number of the message about a [`FileReading`].
-const READING: u64 = u64::MAX;
+/// Number of the message about a [`LongTask`].
+const LONG_TASK: u64 = u64::MAX;
 
 /// Draws the whole window.
 ///
@@ -258,6 +260,17 @@ fn describe_device_removal(synced: &SyncedWorkspace) -> Option<String> {
     Some(tr!("shell-removed", device = device))
 }
 
+/// Returns the reading or saving that the user is waiting for.
+fn overdue_task(ctx: &egui::Context, cx: &ShellContext<'_>) -> Option<Arc<LongTask>> {
+    let reading = LongTask::latest_reading(ctx);
+    if reading.is_some() || cx.state.oldest_change.is_some() {
+        ctx.request_repaint_after(feedback::PROGRESS_PACE);
+    }
+    let writing = cx.state.oldest_change.clone().filter(|it| it.progress.percent().is_some());
+    let mut tasks = reading.into_iter().chain(writing);
+    tasks.find(|it| !it.progress.is_cancelled() && it.is_overdue(cx.now))
+}
+
 /// Draws the messages at the edge of the window and performs the actions that were clicked in them.
 fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let messages = cx.state.toasts.visible();
@@ -268,12 +281,14 @@ fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let folder_and_file = [show_folder, open];
     let folder = [show_folder];
     let undo = [WindowCommand::Undo.label().title];
-    let reading = FileReading::overdue(ui.ctx(), cx.now);
-    let waiting = reading.as_ref().map(|it| Toast {
-        id: READING,
+    let task = overdue_task(ui.ctx(), cx);
+    let percent = task.as_ref().and_then(|it| it.progress.percent()).filter(|it| *it > 0);
+    let percent = percent.map_or_default(|it| tr!("widgets-percent-done", n = it));
+    let waiting = task.as_ref().map(|it| Toast {
+        id: LONG_TASK,
         tone: ToastKind::Waiting,
         headline: &it.sentence,
-        remedy: "",
+        remedy: &percent,
         offers: &[],
     });
     let toasts: Vec<Toast<'_>> = messages
@@ -294,8 +309,8 @@ fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         .collect();
     let Some(pressed) = toast::stack(ui, &toasts) else { return };
     let (ToastAction::Close(id) | ToastAction::Offer(id, _)) = pressed;
-    if let Some(reading) = reading.filter(|_| id == READING) {
-        return reading.cancel();
+    if let Some(task) = task.filter(|_| id == LONG_TASK) {
+        return task.progress.cancel();
     }
     let message = cx.state.toasts.visible().into_iter().find(|it| it.id == id);
     let offer = message.map_or_default(|it| it.offer.clone());

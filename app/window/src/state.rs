@@ -3,6 +3,7 @@
 //! **Invariant:** the content of a workspace is in the node's state, not here. Losing this state
 //! loses no work.
 
+pub mod long_task;
 pub mod relay;
 pub mod settings;
 pub mod sync_status;
@@ -34,7 +35,7 @@ use muster_sync::{
 };
 use muster_system::{background::BackgroundState, data_location::DataLocation};
 
-use crate::state::{settings::WindowSettings, toasts::ToastList};
+use crate::state::{long_task::LongTask, settings::WindowSettings, toasts::ToastList};
 
 /// Overlay above the page.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -80,6 +81,8 @@ pub struct WindowState {
     pub overlay: Overlay,
     /// Number of changes that aren't confirmed to be on disk.
     pub saving: usize,
+    /// The one of them that the node writes now.
+    pub oldest_change: Option<Arc<LongTask>>,
     /// Number of files that are being attached.
     pub attaching: usize,
     pub toasts: ToastList,

@@ -269,6 +269,7 @@ brief-refusal-no-check = Zu dieser Frage gibt es keine solche Prüfung, oder sie
 brief-refusal-no-withdrawal-reason = Diese Feststellung steht in einem freigegebenen Bericht. Geben Sie an, warum sie zurückgenommen wird
 brief-refusal-acceptance-ended = Ein Risiko lässt sich nicht bis zu einem vergangenen Tag akzeptieren
 brief-refusal-plan-moved = Die Feststellungen oder der Plan haben sich gerade geändert. Lesen Sie sie vor der Freigabe noch einmal
+brief-refusal-cancelled = Sie haben abgebrochen, daher wurde nichts gespeichert
 brief-reported-that = Laut Auskunft: { $text }
 brief-reported-as = Laut Auskunft: { $level }.
 brief-agreed-that = Vereinbart: { $text }

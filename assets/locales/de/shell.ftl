@@ -66,6 +66,7 @@ shell-work-is-saved = Ihre Arbeit ist gespeichert
 shell-copied = Kopiert: { $what }
 shell-asked-changed = Die Fragenauswahl wurde für alle geändert
 shell-no-change = Hier lässt sich nichts ändern
+shell-saving-change = Wird gespeichert …
 shell-not-now = { $what }: nicht verfügbar
 shell-all-check-out = Alle { $n } Änderungen sind verifiziert
 shell-undone = Rückgängig: { $what }

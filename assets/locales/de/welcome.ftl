@@ -35,6 +35,7 @@ welcome-restore-choose-first = Wählen Sie zuerst eine Sicherung oder geben Sie 
 welcome-restore-button = Code nutzen
 welcome-restore-old-code = Ich habe keinen neueren Code; früheren Stand wiederherstellen
 welcome-restoring = Wird wiederhergestellt …
+welcome-restore-stopped = Stellen Sie erneut aus derselben Datei wieder her, um den Rest zu erhalten.
 welcome-restored-holds = Inhalt: { $people }, { $reviews }, { $answers } und { $files }
 welcome-restored = „{ $name }“ ist wiederhergestellt. Dieses Gerät gehört jetzt zu { $me }
 welcome-restored-files =

@@ -269,6 +269,7 @@ brief-refusal-no-check = This question has no such check, or it was withdrawn
 brief-refusal-no-withdrawal-reason = This finding is in a signed report. Say why it is withdrawn
 brief-refusal-acceptance-ended = A risk can't be accepted until a day that has passed
 brief-refusal-plan-moved = The findings or the plan have just changed. Read them again before you sign
+brief-refusal-cancelled = You cancelled, so nothing was saved
 brief-reported-that = Reported: { $text }
 brief-reported-as = Reported as { $level }.
 brief-agreed-that = Agreed: { $text }

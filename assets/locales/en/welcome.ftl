@@ -35,6 +35,7 @@ welcome-restore-choose-first = Choose a backup or enter an address first
 welcome-restore-button = Use the code
 welcome-restore-old-code = I have no newer code; restore the earlier state
 welcome-restoring = Restoring…
+welcome-restore-stopped = Restore from the same file again to get the rest.
 welcome-restored-holds = It holds { $people }, { $reviews }, { $answers } and { $files }
 welcome-restored = “{ $name }” is restored. You are { $me }, an owner
 welcome-restored-files =

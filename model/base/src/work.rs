@@ -27,6 +27,10 @@ pub struct Work<N = usize> {
     pub folds: N,
     pub reviews_computed: N,
     pub dossier_keys_parsed: N,
+    /// Searches for a key or a range of keys in a lane or dossier.
+    pub document_searches: N,
+    /// Times that Automerge read a whole lane or dossier, to apply edits.
+    pub document_walks: N,
     /// Lists of the questions to discuss. Each walks through the answers of all people.
     pub agendas: N,
     /// Lists of all findings of a series.
@@ -81,6 +85,8 @@ pub fn measure<T>(task: impl FnOnce() -> T) -> (T, Work) {
         folds: read(&counters.folds),
         reviews_computed: read(&counters.reviews_computed),
         dossier_keys_parsed: read(&counters.dossier_keys_parsed),
+        document_searches: read(&counters.document_searches),
+        document_walks: read(&counters.document_walks),
         agendas: read(&counters.agendas),
         finding_lists: read(&counters.finding_lists),
         date_lists: read(&counters.date_lists),

@@ -29,6 +29,7 @@ use std::{
 use muster_base::{
     encoding::to_postcard,
     ids::{DeviceId, EditId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
+    progress::CountedWork,
     tasks::TaskRunner,
     work::Meter,
 };
@@ -122,6 +123,8 @@ pub struct Replica {
     recovery: Option<Identity>,
     /// Recovery code that the last edit made, until it is taken to be shown.
     new_recovery_code: Option<String>,
+    /// Counts the edits of the change that is being saved.
+    saving: Option<CountedWork>,
     /// Place of the stored documents. Without it, all documents stay in memory.
     storage: Option<DocumentStorage>,
     /// Whether no review stays [`unread`].
@@ -283,6 +286,7 @@ impl Replica {
             store,
             recovery: None,
             new_recovery_code: None,
+            saving: None,
             reads_all: storage.is_none(),
             needed_reviews: NeededReviews::default(),
             has_load_failed: Arc::default(),

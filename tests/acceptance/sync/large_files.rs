@@ -2,6 +2,9 @@
 
 use std::{fmt::Write as _, fs};
 
+use muster_base::progress::WorkProgress;
+use muster_sync::{format::bundle::BundleSource, node::command::BundleImportMode};
+
 use crate::support::devices::{Device, copy_folder, start_review};
 
 fn noise(length: usize) -> Vec<u8> {
@@ -50,6 +53,23 @@ fn a_sync_file_that_is_cut_off_or_damaged_anywhere_imports_nothing() {
     let imported = ben.json(&["import", &write_beside(&ana, "good.muster-bundle", &whole)]);
     assert_eq!(imported["summary"]["new_files"], 1);
     assert!(ben.ok(&["check", "S1"]).contains("Read"));
+}
+
+#[test]
+fn a_cancelled_import_is_completed_by_opening_the_file_again() {
+    let (_folder, ana) = start_review("five-dimensions");
+    let ben = join(&ana, "Ben");
+    let scan = write_beside(&ana, "scan.pdf", &noise(400_000));
+    ana.ok(&["check", "S1", "2", "--document", "Read", "--file", &scan]);
+    let path = ana.export_bundle("whole");
+    let progress = WorkProgress::default();
+    progress.cancel();
+    let file = BundleSource::from(fs::read(&path).unwrap()).with_progress(&progress);
+    let cancelled =
+        ben.with_node(async |node| node.import_bundle(file, None, BundleImportMode::Apply).await);
+    assert!(cancelled.is_err() && !ben.ok(&["check", "S1"]).contains("Read"));
+    assert_eq!(ben.json(&["import", &path])["summary"]["new_files"], 1);
+    ben.ok(&["verify"]);
 }
 
 /// Gives the log more notes than an email carries unasked.

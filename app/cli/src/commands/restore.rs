@@ -116,7 +116,7 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let mut source = match &args.source {
-        Some(named) => find_source(named)?,
+        Some(named) => find_source(named, session)?,
         None => find_on_this_device(session, out)?,
     };
     let code = read_code(args.code.as_deref(), out)?;
@@ -191,13 +191,14 @@ async fn renew_passphrase(
 }
 
 /// Reads the bundle or parses the address. This comes first, so that no code is typed in vain.
-fn find_source(named: &str) -> Result<RestoreSource, Failure> {
+fn find_source(named: &str, session: &CliSession) -> Result<RestoreSource, Failure> {
     let path = Path::new(named);
     if path.is_dir() {
         return Ok(RestoreSource::DataFolder(path.to_owned()));
     }
     if path.exists() {
-        return Ok(RestoreSource::Bundle { file: open_bundle(path)?, passphrase: None });
+        let file = open_bundle(path)?.with_progress(session.progress());
+        return Ok(RestoreSource::Bundle { file, passphrase: None });
     }
     match named.parse() {
         Ok(address) => Ok(RestoreSource::Device { address, relay_token: None }),

@@ -43,8 +43,8 @@ fn show(progress: &WorkProgress, stopped: &Receiver<()>) -> io::Result<()> {
     while stopped.recv_timeout(Duration::from_secs(1)) == Err(RecvTimeoutError::Timeout) {
         seconds += 1;
         print(&match progress.percent() {
-            Some(percent) => format!("Working… {percent}%"),
-            None => format!("Working… {seconds} s"),
+            Some(percent @ 1..) => format!("Working… {percent}%"),
+            _ => format!("Working… {seconds} s"),
         })?;
     }
     if seconds > 0 { print("") } else { Ok(()) }

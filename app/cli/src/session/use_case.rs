@@ -142,7 +142,8 @@ impl CliSession {
         let changed_object = edits.find_map(|it| self.describe_ambiguous_object(workspace?, it));
         let waiting = self.show_waiting();
         let done = self.node.work(case).await?;
-        let Committed { envelopes, recovery_code } = self.node.save(prepared).await?;
+        let Committed { envelopes, recovery_code } =
+            self.node.save(prepared, self.progress()).await?;
         drop(waiting);
         if let Some(changed_object) = changed_object {
             CliOutput::standard(OutputFormat::Text).note(format!("In {changed_object}:"))?;

@@ -168,8 +168,7 @@ pub(super) fn find_strengths(
 
 fn action_titles(source: &BriefSource<'_>, is_listed: impl Fn(&Action) -> bool) -> Vec<String> {
     let plan = source.workspace.plans.get(&source.plan.assessment);
-    let mut actions = plan.map_or_default(|it| it.actions_as_added());
-    actions.retain(|it| is_listed(it));
+    let actions = plan.map_or_default(|it| it.select_as_added(is_listed));
     actions.into_iter().map(|it| it.title.clone()).collect()
 }
 

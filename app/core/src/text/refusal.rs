@@ -37,6 +37,7 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::NoCheck => tr!("brief-refusal-no-check"),
         Refusal::WithdrawnWithoutReason => tr!("brief-refusal-no-withdrawal-reason"),
         Refusal::AcceptanceEnded => tr!("brief-refusal-acceptance-ended"),
+        Refusal::Cancelled => tr!("brief-refusal-cancelled"),
         Refusal::PlanMoved => tr!("brief-refusal-plan-moved"),
         Refusal::RetestNoBetter => tr!("brief-refusal-no-better"),
         Refusal::NeedsRetest => tr!("brief-refusal-retest"),

@@ -7,7 +7,10 @@ use std::{
     time::Duration,
 };
 
-use muster_base::ids::{FileId, MemberId, NodeId, ReviewId, WorkspaceId};
+use muster_base::{
+    ids::{FileId, MemberId, NodeId, ReviewId, WorkspaceId},
+    progress::WorkProgress,
+};
 use muster_model::snapshot::{GuestHistory, QuestionHistory, Workspace};
 use muster_sync::{
     format::{
@@ -63,9 +66,16 @@ impl AppNode {
     }
 
     /// Writes the edits of a use case in one transaction. They are on disk when it returns.
-    pub async fn save(&self, prepared: Prepared) -> Result<Committed, CommandError> {
+    /// Cancelling `progress` before that leaves all of them unwritten.
+    pub async fn save(
+        &self,
+        prepared: Prepared,
+        progress: &WorkProgress,
+    ) -> Result<Committed, CommandError> {
         match prepared.workspace_id() {
-            Some(id) if !prepared.is_empty() => self.0.commit(id, prepared.into_changeset()).await,
+            Some(id) if !prepared.is_empty() => {
+                self.0.commit_counted(id, prepared.into_changeset(), progress.clone()).await
+            }
             Some(_) | None => Ok(Committed::default()),
         }
     }

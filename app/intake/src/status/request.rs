@@ -85,6 +85,10 @@ pub fn overdue_actions<'a>(
     review: &Review,
     today: Date,
 ) -> Vec<&'a Action> {
+    let mut all = workspace.plans.values().flat_map(|it| it.actions.values());
+    if !all.any(|it| it.is_overdue(today)) {
+        return Vec::new();
+    }
     let mut actions = open_actions(workspace, review, today);
     actions.retain(|it| it.is_overdue(today));
     actions

@@ -1,6 +1,6 @@
 //! Requests that the window itself waits for, not a page: changes, Sync now and Verify.
 
-use std::collections::VecDeque;
+use std::{collections::VecDeque, sync::Arc};
 
 use muster_base::ids::WorkspaceId;
 use muster_core::{
@@ -20,7 +20,7 @@ use super::App;
 use crate::{
     bridge::{Call, Request, requests::Save},
     command::WindowCommand,
-    state::toasts::ToastKind,
+    state::{long_task::LongTask, toasts::ToastKind},
     task::{Responder, Task},
 };
 
@@ -32,6 +32,7 @@ pub(super) struct PendingChange {
     task: Task<Committed>,
     workspace: WorkspaceId,
     has_files: bool,
+    shown: Arc<LongTask>,
     /// The step that reverts it, if it can be reverted.
     inverse: Option<UndoStep>,
     origin: ChangeOrigin,
@@ -62,13 +63,22 @@ impl App {
         let workspace = workspace.id;
         self.state.undo.note_sent(workspace, edits.changes().edits());
         let has_files = edits.changes().has_files();
-        let task = self.call(Save(edits));
-        self.pending.push_back(PendingChange { task, workspace, has_files, inverse, origin });
+        let shown = LongTask::new(tr!("shell-saving-change").to_owned());
+        let task = self.call(Save(edits, shown.progress.clone()));
+        self.pending.push_back(PendingChange {
+            task,
+            workspace,
+            has_files,
+            shown,
+            inverse,
+            origin,
+        });
         self.count_pending();
     }
 
     fn count_pending(&mut self) {
         self.state.saving = self.pending.len();
+        self.state.oldest_change = self.pending.front().map(|it| Arc::clone(&it.shown));
         self.state.attaching = self.pending.iter().filter(|it| it.has_files).count();
     }
 

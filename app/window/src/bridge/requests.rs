@@ -3,6 +3,7 @@
 use std::{fmt, sync::Arc};
 
 use muster_base::ids::{FileId, MemberId, NodeId, ReviewId, WorkspaceId};
+use muster_base::progress::WorkProgress;
 use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::{Prepared, UseCase, app_node::AppNode},
@@ -60,14 +61,14 @@ requests! {
 
 /// Calls [`AppNode::save`].
 #[derive(Debug)]
-pub struct Save(pub Prepared);
+pub struct Save(pub Prepared, pub WorkProgress);
 
 impl Request for Save {
     type Reply = Committed;
     const IS_CHANGE: bool = true;
 
     async fn run(self, node: AppNode) -> Result<Committed, Advice> {
-        node.save(self.0).await.map_err(|err| window_advice(&err))
+        node.save(self.0, &self.1).await.map_err(|err| window_advice(&err))
     }
 }
 

@@ -4,16 +4,12 @@ use egui::Ui;
 use muster_base::progress::WorkProgress;
 use muster_core::text::i18n::tr;
 
-use crate::widgets::{Button, feedback, text};
+use crate::widgets::{Button, feedback};
 
 /// Like [`feedback::waiting`], with the share that is done and a button that cancels the work.
 pub fn cancellable(ui: &mut Ui, message: &str, progress: &WorkProgress) {
-    ui.ctx().request_repaint_after(feedback::PROGRESS_PACE);
     ui.horizontal_wrapped(|ui| {
-        feedback::waiting(ui, message);
-        if let Some(percent) = progress.percent() {
-            text::muted(ui, &tr!("widgets-percent-done", n = percent));
-        }
+        feedback::waiting_for(ui, message, progress.percent());
         if !progress.is_cancelled()
             && Button::secondary(tr!("widgets-cancel")).ignores_enter().ui(ui).clicked()
         {

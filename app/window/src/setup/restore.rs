@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use egui::Ui;
-use muster_base::ids::WorkspaceId;
+use muster_base::{ids::WorkspaceId, progress::WorkProgress};
 use muster_core::{
     setup::restore::{Restore, asks_for_owner, is_about_old_code},
     text::{
@@ -58,6 +58,8 @@ pub struct RestoreState {
     is_locked: bool,
     /// Whether that is because its passphrase is forgotten.
     had_passphrase: bool,
+    /// The reading of a sync file.
+    progress: WorkProgress,
 }
 
 #[derive(Debug)]
@@ -91,7 +93,8 @@ impl RestoreState {
         let source = match &self.backup {
             Some(Ok(Backup::Bundle(bundle))) => {
                 let passphrase = has_passphrase(bundle).then(|| Passphrase::new(&self.secret));
-                RestoreSource::Bundle { file: bundle.file.clone(), passphrase }
+                let file = bundle.file.clone().with_progress(&self.progress);
+                RestoreSource::Bundle { file, passphrase }
             }
             Some(Ok(Backup::Folder(path))) => RestoreSource::DataFolder(path.clone()),
             Some(Ok(Backup::ThisDevice(workspace))) => RestoreSource::ThisDevice(*workspace),
@@ -186,7 +189,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         feedback::failure(ui, request.error());
         let waiting = request.is_running().then_some(tr!("welcome-restoring"));
         if let Some(sentence) = waiting {
-            feedback::waiting(ui, sentence);
+            feedback::waiting_for(ui, sentence, state.progress.percent());
         }
         let restore = Button::primary(tr!("welcome-restore-button"));
         let unnamed = (!is_here && !state.is_locked && state.owner.trim().is_empty())
@@ -201,7 +204,13 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             }
         }
         DialogResult::Dismissed | DialogResult::With(false) => {
+            let progress = state.progress.clone();
             cx.page_state.restore = None;
+            if progress.percent().is_some() {
+                progress.cancel();
+                cx.page_state.welcome.restoring = Task::Idle;
+                cx.show_warning(tr!("bundles-stopped"), tr!("welcome-restore-stopped"));
+            }
             // The dialog has shown a failure already.
             drop(cx.page_state.welcome.restoring.take());
         }

@@ -1,5 +1,9 @@
 //! Dialogs, which block the page until they are closed.
 //!
+//! A dialog has a title, at most two sentences, and no more than one primary button and one warning
+//! box. It must fit 1280×720, so long content goes into [`scrolled`]. `tests/window/dialog_rules.rs`
+//! checks this in every test.
+//!
 //! A *pass* is one run of the drawing code. egui may run several passes for one frame.
 
 use std::panic::Location;

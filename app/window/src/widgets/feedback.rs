@@ -154,6 +154,15 @@ pub fn waiting(ui: &mut Ui, message: &str) -> Response {
     .inner
 }
 
+/// Like [`waiting`], with the share of the work that is done, if that is known.
+pub fn waiting_for(ui: &mut Ui, message: &str, percent: Option<u64>) {
+    ui.ctx().request_repaint_after(PROGRESS_PACE);
+    ui.horizontal(|ui| {
+        waiting(ui, message);
+        percent.map(|it| text::muted(ui, &tr!("widgets-percent-done", n = it)))
+    });
+}
+
 /// The reason why something failed, in a box, if it did.
 pub fn failure(ui: &mut Ui, failure: Option<&Advice>) {
     if let Some(Advice { headline, remedy }) = failure {

@@ -126,6 +126,10 @@ impl ActionState {
 }
 
 /// A field of an action.
+///
+/// A new one belongs in [`Self::ALL`]. The compiler won't point to the view (`PlanAction`), the
+/// window's cells (`TypedField`), the command (`ActionOptions`) or the spreadsheet (`COLUMNS` in
+/// `app/report/src/actions.rs`, `ActionColumn`): search for `cost`, and follow it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ActionField {
@@ -613,7 +617,13 @@ impl ActionPlan {
 
     /// Returns all actions but routines, in the order in which they were added.
     pub fn actions_as_added(&self) -> Vec<&Action> {
-        self.work().sorted_by_cached_key(|it| it.order_as_added()).collect()
+        self.select_as_added(|_| true)
+    }
+
+    /// Returns those of [`Self::actions_as_added`] for which `is_wanted` holds.
+    pub fn select_as_added(&self, is_wanted: impl Fn(&Action) -> bool) -> Vec<&Action> {
+        let wanted = self.work().filter(|it| is_wanted(it));
+        wanted.sorted_by_cached_key(|it| it.order_as_added()).collect()
     }
 
     /// Counts the actions that are new or different since `before`.

@@ -18,7 +18,7 @@ use std::{
 };
 
 use muster_base::{
-    ids::{ActionId, DeviceId, EditId, KeyId, MemberId, NodeId, ReviewId},
+    ids::{ActionId, DeviceId, EditId, KeyId, MemberId, NodeId, ReviewId, StreamId},
     time::Timestamp,
 };
 use muster_scoring::answer::{
@@ -32,7 +32,9 @@ use self::entry::{
 pub(crate) use self::parts::DossierPart;
 use super::{
     AuthoredValue, ConflictContent, ConflictingValue, DocumentEdit, DossierView, InvalidEdit,
-    LateDecision, PastValue, shared_document::SharedDocument,
+    LateDecision, PastValue,
+    edit::{EditContent, latest_parents},
+    shared_document::SharedDocument,
 };
 use crate::content::{
     action::{ActionEntry, ActionField, ActionState, FollowUpEntry},
@@ -112,27 +114,48 @@ impl Dossier<'_> {
         at: Timestamp,
         edits: &[DossierEdit],
     ) -> Result<Vec<u8>, InvalidEdit> {
-        let last = self.0.last_edit_of(author);
-        let mut parents: Vec<EditId> = last.into_iter().collect();
-        for edit in edits {
-            // The key of new requests holds no value yet, whatever its number.
-            let key = DossierKey::for_edit(edit, RequestsId::default()).to_text();
-            parents.extend(self.0.unseen_by(last, &key));
-        }
-        let mut entries = plan::presence_entries(edits);
-        parents.extend(entries.keys().flat_map(|key| self.0.unseen_by(last, key)));
-        let start = self.0.next_start(&parents);
-        for (edit, number) in edits.iter().zip(0_u32..) {
-            let key = DossierKey::for_edit(edit, RequestsId { start, number });
-            if entries.insert(key.to_text(), entry_text(edit)).is_some() {
-                return Err(if let DossierEdit::Agree { question, .. } = edit {
-                    InvalidEdit::Twice(question.clone())
-                } else {
-                    InvalidEdit::SetTwice
-                });
+        let parents = self.parents_for(author, edits);
+        let entries = entries_of(edits, self.0.next_start(&parents))?;
+        self.0.prepare_edit(at, parents, entries)
+    }
+
+    /// Encodes `edits` that are too large for one [`DocumentEdit`] of `stream` as several. Each
+    /// follows the one before, so that they can be applied together.
+    pub fn prepare_chain(
+        self,
+        stream: StreamId,
+        author: DeviceId,
+        at: Timestamp,
+        edits: &[DossierEdit],
+    ) -> Result<Vec<Vec<u8>>, InvalidEdit> {
+        let mut parents = self.parents_for(author, edits);
+        let mut start = self.0.next_start(&parents);
+        let mut chain = Vec::new();
+        let mut parts = vec![edits];
+        while let Some(part) = parts.pop() {
+            let entries = entries_of(part, start)?;
+            let content = EditContent { parents: parents.clone(), start, at, entries };
+            match content.encode() {
+                Err(InvalidEdit::TooLarge) if part.len() > 1 => {
+                    parts.extend(part.chunks(part.len().div_ceil(2)).rev());
+                }
+                encoded => {
+                    let bytes = encoded?;
+                    parents = vec![content.edit_id(stream, author, &bytes)];
+                    start = content.entries.keys().fold(start, |it, _| it.saturating_add(1));
+                    chain.push(bytes);
+                }
             }
         }
-        self.0.prepare_edit(at, parents, entries)
+        Ok(chain)
+    }
+
+    fn parents_for(self, author: DeviceId, edits: &[DossierEdit]) -> Vec<EditId> {
+        let last = self.0.last_edit_of(author);
+        // The key of new requests holds no value yet, whatever its number.
+        let keys = edits.iter().map(|it| DossierKey::for_edit(it, RequestsId::default()).to_text());
+        let keys = keys.chain(plan::presence_entries(edits).into_keys());
+        latest_parents(last.into_iter().chain(self.0.unseen_by(last, keys)).collect())
     }
 
     /// Returns whether `edit` only reports the status of actions. Every member may write such an
@@ -372,4 +395,20 @@ fn later_decisions(
         later.extend(new.filter_map(|it| Some(it.with_value(read(&it.value)?))));
     }
     later
+}
+
+/// Returns the keys and texts of `edits`, for an edit with the logical clock `start`.
+fn entries_of(edits: &[DossierEdit], start: u32) -> Result<BTreeMap<String, String>, InvalidEdit> {
+    let mut entries = plan::presence_entries(edits);
+    for (edit, number) in edits.iter().zip(0_u32..) {
+        let key = DossierKey::for_edit(edit, RequestsId { start, number });
+        if entries.insert(key.to_text(), entry_text(edit)).is_some() {
+            return Err(if let DossierEdit::Agree { question, .. } = edit {
+                InvalidEdit::Twice(question.clone())
+            } else {
+                InvalidEdit::SetTwice
+            });
+        }
+    }
+    Ok(entries)
 }

@@ -119,6 +119,14 @@ pub(super) fn lowest_start(texts: &[TextEdit]) -> u32 {
     u32::try_from(created + 1).unwrap_or(u32::MAX)
 }
 
+/// Returns `parents` sorted, and each once. If there are too many, the latest are kept.
+pub(super) fn latest_parents(mut parents: Vec<EditId>) -> Vec<EditId> {
+    parents.sort_unstable();
+    parents.dedup();
+    parents.drain(..parents.len().saturating_sub(MAX_PARENTS));
+    parents
+}
+
 fn are_texts_valid(texts: &[TextEdit], content: &EditContent) -> bool {
     let has_valid_splices = |text: &TextEdit| {
         text.splices.is_sorted_by(|one, next| one.end() < next.at)

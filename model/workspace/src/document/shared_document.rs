@@ -13,6 +13,9 @@
 //!
 //! Changes in Automerge's own format are never read from other devices. A hostile one of 77 bytes
 //! keeps the parser busy for hours, and one of 79 bytes aborts the process.
+//!
+//! Building a change needs Automerge's `legacy` module, which is undocumented and may change in any
+//! release. So its version is pinned exactly. An update doesn't change what devices exchange.
 
 mod texts;
 
@@ -29,11 +32,12 @@ use automerge::{
 use muster_base::{
     ids::{DeviceId, EditId, NodeId},
     time::Timestamp,
+    work,
 };
 
 use super::{
     AuthoredValue, DocumentEdit, Dossier, EditError, InvalidEdit, PastValue,
-    edit::{EditContent, MAX_PARENTS, TextBase, TextEdit, count_operations, lowest_start},
+    edit::{EditContent, TextBase, TextEdit, count_operations, latest_parents, lowest_start},
 };
 
 /// Most edits that a document accepts from one device. A device that writes more is broken or
@@ -165,14 +169,11 @@ impl SharedDocument {
     pub(super) fn prepare_text_edit(
         &self,
         at: Timestamp,
-        mut parents: Vec<EditId>,
+        parents: Vec<EditId>,
         entries: BTreeMap<String, String>,
         texts: &[TextEdit],
     ) -> Result<Vec<u8>, InvalidEdit> {
-        parents.sort_unstable();
-        parents.dedup();
-        // If there are too many parents, the latest are kept. They sort last.
-        parents.drain(..parents.len().saturating_sub(MAX_PARENTS));
+        let parents = latest_parents(parents);
         let start = self.next_start(&parents).max(lowest_start(texts));
         EditContent { parents, start, at, entries }.encode_with(texts)
     }
@@ -333,6 +334,7 @@ impl SharedDocument {
     }
 
     fn apply_batch(&mut self, batch: &mut EditBatch) -> Result<(), EditError> {
+        work::count(|it| &it.document_walks);
         batch.edits.clear();
         let changes = std::mem::take(&mut batch.changes);
         self.automerge.apply_changes(changes).map_err(|_err| EditError::Inapplicable)
@@ -367,12 +369,21 @@ impl SharedDocument {
         at: Option<&[EditId]>,
         is_wanted: impl Fn(&str) -> bool,
     ) -> BTreeMap<String, ConcurrentValues> {
-        let heads = self.changes_at(at);
+        self.entries_after(prefix, &self.changes_at(at), is_wanted)
+    }
+
+    fn entries_after(
+        &self,
+        prefix: &str,
+        heads: &[AutomergeHash],
+        is_wanted: impl Fn(&str) -> bool,
+    ) -> BTreeMap<String, ConcurrentValues> {
+        work::count(|it| &it.document_searches);
         let keys = prefix.to_owned()..format!("{prefix}{}", char::MAX);
         let mut entries = BTreeMap::new();
         // Neighbours often come from one edit, whose author is slow to look up.
         let mut last: Option<AuthoredValue<()>> = None;
-        for item in self.automerge.map_range_at(ROOT, keys, &heads) {
+        for item in self.automerge.map_range_at(ROOT, keys, heads) {
             if !item.key.strip_prefix(prefix).is_some_and(&is_wanted) {
                 continue;
             }
@@ -384,7 +395,7 @@ impl SharedDocument {
                 last = last.filter(is_same).or_else(|| self.authorship(&id));
                 last.iter().map(|it| it.with_value(text.to_string())).collect()
             } else {
-                self.values_after(&item.key, &heads)
+                self.values_after(&item.key, heads)
             };
             entries.insert(item.key.to_string(), values);
         }
@@ -396,15 +407,28 @@ impl SharedDocument {
         self.values_after(key, &self.changes_at(at))
     }
 
-    /// Returns the edits that wrote the current values of `key`, except for `edit` and its
+    /// Returns the edits that wrote the current values of `keys`, except for `edit` and its
     /// ancestors.
-    pub(super) fn unseen_by(&self, edit: Option<EditId>, key: &str) -> Vec<EditId> {
-        let seen = self.values(key, Some(edit.as_slice()));
-        let unseen = self.values(key, None).into_iter().filter(|it| !seen.contains(it));
-        unseen.map(|it| it.edit).collect()
+    pub(super) fn unseen_by(
+        &self,
+        edit: Option<EditId>,
+        keys: impl IntoIterator<Item = String>,
+    ) -> Vec<EditId> {
+        let (seen, heads) = (self.changes_at(Some(edit.as_slice())), self.changes_at(None));
+        let mut unseen = Vec::new();
+        for key in keys.into_iter().take_while(|_| seen != heads) {
+            let mut current = self.values_after(&key, &heads);
+            if !current.is_empty() {
+                let seen = self.values_after(&key, &seen);
+                current.retain(|it| !seen.contains(it));
+            }
+            unseen.extend(current.iter().map(|it| it.edit));
+        }
+        unseen
     }
 
     fn values_after(&self, key: &str, heads: &[AutomergeHash]) -> ConcurrentValues {
+        work::count(|it| &it.document_searches);
         let values = self.automerge.get_all_at(ROOT, key, heads).unwrap_or_default();
         let written = |(value, id): (automerge::Value<'_>, ObjId)| {
             Some(self.authorship(&id)?.with_value(value.as_str()?.to_owned()))
@@ -427,28 +451,18 @@ impl SharedDocument {
     /// Returns everything that was ever written under `key`, each value after those that its author
     /// had seen. With `at`, the history ends at these edits.
     pub(super) fn history(&self, key: &str, at: Option<&[EditId]>) -> Vec<PastValue<String>> {
-        self.history_until(key, self.values(key, at))
+        trace_history(self.values(key, at), |it| self.values_after(key, &self.changes_before(it)))
     }
 
-    /// Returns the [history](Self::history) of `key` that ends with the values `latest`.
-    pub(super) fn history_until(
-        &self,
-        key: &str,
-        latest: ConcurrentValues,
-    ) -> Vec<PastValue<String>> {
-        let mut to_visit = latest;
-        let mut found: BTreeMap<EditId, PastValue<String>> = BTreeMap::new();
-        while let Some(written) = to_visit.pop() {
-            if found.contains_key(&written.edit) {
-                continue;
-            }
-            let change = self.change_of(&written.edit);
-            let meta = change.and_then(|it| self.automerge.get_change_meta_by_hash(&it));
-            let replaced = meta.map_or_default(|it| self.values_after(key, &it.deps));
-            to_visit.extend(replaced.iter().cloned());
-            found.insert(written.edit, PastValue { written, replaced });
-        }
-        found.into_values().collect()
+    /// Returns a reader for the histories of `keys`, which all begin with `prefix`.
+    pub(super) fn histories(&self, prefix: String, keys: Vec<String>) -> HistoryReader<'_> {
+        HistoryReader { document: self, prefix, keys, before: BTreeMap::new() }
+    }
+
+    /// Returns the changes that `edit` follows directly.
+    fn changes_before(&self, edit: EditId) -> Vec<AutomergeHash> {
+        let meta = self.change_of(&edit).and_then(|it| self.automerge.get_change_meta_by_hash(&it));
+        meta.map_or_default(|it| it.deps)
     }
 
     /// Restores the output of [`Self::save`]; `None` if it is damaged. The bytes must never come
@@ -469,6 +483,46 @@ impl SharedDocument {
     pub fn save(&self) -> Vec<u8> {
         self.automerge.save()
     }
+}
+
+/// Reads the histories of a few neighbouring keys. It searches the document once for each edit that
+/// wrote some of them.
+pub(super) struct HistoryReader<'a> {
+    document: &'a SharedDocument,
+    prefix: String,
+    keys: Vec<String>,
+    /// The entries that the author of each edit had seen.
+    before: BTreeMap<EditId, BTreeMap<String, ConcurrentValues>>,
+}
+
+impl HistoryReader<'_> {
+    /// Returns the [history](SharedDocument::history) of `key` that ends with the values `latest`.
+    pub(super) fn read(&mut self, key: &str, latest: ConcurrentValues) -> Vec<PastValue<String>> {
+        let Self { document, prefix, keys, before } = self;
+        let is_wanted = |rest: &str| keys.iter().any(|it| it.strip_prefix(&*prefix) == Some(rest));
+        trace_history(latest, |edit| {
+            let search =
+                || document.entries_after(prefix, &document.changes_before(edit), is_wanted);
+            before.entry(edit).or_insert_with(search).get(key).cloned().unwrap_or_default()
+        })
+    }
+}
+
+/// Follows the `latest` values of a key back through those that each edit has replaced.
+fn trace_history(
+    latest: ConcurrentValues,
+    mut replaced_by: impl FnMut(EditId) -> ConcurrentValues,
+) -> Vec<PastValue<String>> {
+    let mut to_visit = latest;
+    let mut found: BTreeMap<EditId, PastValue<String>> = BTreeMap::new();
+    while let Some(written) = to_visit.pop() {
+        if !found.contains_key(&written.edit) {
+            let replaced = replaced_by(written.edit);
+            to_visit.extend(replaced.iter().cloned());
+            found.insert(written.edit, PastValue { written, replaced });
+        }
+    }
+    found.into_values().collect()
 }
 
 impl DocumentKind {

@@ -49,6 +49,8 @@ pub enum Refusal {
     WithdrawnWithoutReason,
     /// An acceptance would end before today.
     AcceptanceEnded,
+    /// The user has cancelled while the edits were written.
+    Cancelled,
     /// The plan has changed since the user saw it, so it isn't signed.
     PlanMoved,
     /// A risk is accepted without management's response.

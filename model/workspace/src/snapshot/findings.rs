@@ -179,12 +179,56 @@ impl ListedFinding {
     }
 }
 
+/// The actions of a plan by the finding that they are linked to.
+#[derive(Debug, Clone)]
+struct WorkIndex {
+    plan: Arc<ActionPlan>,
+    linked: BTreeMap<Name, Vec<ActionId>>,
+}
+
+impl WorkIndex {
+    fn new(plan: &Arc<ActionPlan>) -> Self {
+        let mut linked: BTreeMap<Name, Vec<ActionId>> = BTreeMap::new();
+        for (action, link) in plan.work().filter_map(|it| Some((it, it.finding.as_ref()?))) {
+            linked.entry(link.id.clone()).or_default().push(action.id);
+        }
+        Self { plan: Arc::clone(plan), linked }
+    }
+
+    /// Returns the actions of `finding`, by their ids.
+    fn of_finding(&self, finding: &ListedFinding) -> impl Iterator<Item = &Action> + use<'_> {
+        let linked = self.linked.get(&finding.id).into_iter().flatten();
+        let ids = linked.chain(&finding.unlinked_actions).sorted().dedup();
+        let mut actions: Vec<_> = ids.filter_map(|it| self.plan.actions.get(it)).collect();
+        actions.retain(|it| it.routine.is_none() && finding.is_addressed_by(it));
+        actions.into_iter()
+    }
+
+    /// Returns the day on which the last work on an open `finding` was reported done; `None` while
+    /// some is open, or if no day is known.
+    fn reported_done_on(&self, finding: &ListedFinding) -> Option<Date> {
+        if !finding.state().is_open() {
+            return None;
+        }
+        let mut last = None;
+        for action in self.of_finding(finding).filter(|it| finding.has_in_row(it)) {
+            match action.status {
+                ActionState::Open | ActionState::InProgress => return None,
+                ActionState::Done(day) => last = last.max(day),
+                ActionState::Dropped(_) => {}
+            }
+        }
+        last
+    }
+}
+
 /// The findings of a series.
 #[derive(Debug, Clone)]
 pub struct FindingList<'a> {
     /// The assessment whose plan holds them: the latest edition.
     pub assessment: AssessmentId,
     pub plan: Arc<ActionPlan>,
+    work: WorkIndex,
     /// The latest review of the series.
     pub newest: &'a Review,
     /// The latest review with a result that all members can see.
@@ -221,6 +265,7 @@ impl Workspace {
         let (deleted, findings) = listed.partition(|it| it.deleted.is_some());
         let mut list = FindingList {
             assessment,
+            work: WorkIndex::new(&plan),
             plan,
             newest,
             rated: self.rated_review(newest),
@@ -271,8 +316,9 @@ impl Workspace {
                     || (occasion.review == before.id && occasion.is_after_review))
         };
         let mut findings = self.stored_findings(&self.review_series(review), plan);
+        let work = WorkIndex::new(plan);
         findings.retain(|finding| {
-            let is_reported = plan.reported_done_on(finding).is_some_and(|it| it >= before.as_of);
+            let is_reported = work.reported_done_on(finding).is_some_and(|it| it >= before.as_of);
             finding.deleted.is_none()
                 && (is_reported || finding.change.as_ref().is_some_and(is_recent_fix))
         });
@@ -393,24 +439,6 @@ impl Workspace {
 }
 
 impl ActionPlan {
-    /// Returns the day on which the last work on an open `finding` was reported done; `None` while
-    /// some is open, or if no day is known.
-    fn reported_done_on(&self, finding: &ListedFinding) -> Option<Date> {
-        if !finding.state().is_open() {
-            return None;
-        }
-        let mut last = None;
-        for action in self.work().filter(|it| finding.is_addressed_by(it) && finding.has_in_row(it))
-        {
-            match action.status {
-                ActionState::Open | ActionState::InProgress => return None,
-                ActionState::Done(day) => last = last.max(day),
-                ActionState::Dropped(_) => {}
-            }
-        }
-        last
-    }
-
     fn finding_records(&self) -> impl Iterator<Item = (&Name, &FindingRecord)> {
         self.follow_ups.iter().filter_map(|entry| match entry {
             (
@@ -429,7 +457,7 @@ impl FindingList<'_> {
 
     /// Returns the day on which the last work on `finding` was reported done, if it is still open.
     pub(crate) fn reported_done_on(&self, finding: &ListedFinding) -> Option<Date> {
-        self.plan.reported_done_on(finding)
+        self.work.reported_done_on(finding)
     }
 
     /// Returns whether all work on `finding` was reported done, and no facilitator has reacted yet.
@@ -465,8 +493,7 @@ impl FindingList<'_> {
 
     /// Returns the actions of `finding`, in the order in which they were added.
     pub fn actions_of(&self, finding: &ListedFinding) -> Vec<&Action> {
-        let actions = self.plan.work().filter(|it| finding.is_addressed_by(it));
-        actions.sorted_by_cached_key(|it| it.order_as_added()).collect()
+        self.work.of_finding(finding).sorted_by_cached_key(|it| it.order_as_added()).collect()
     }
 
     /// Returns the id for the suggested fix of `finding`. It is the same on every device, so that

@@ -7,7 +7,10 @@
 
 use std::{collections::BTreeMap, future, path::Path, pin::Pin, sync::Arc, time::Duration};
 
-use muster_base::ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId};
+use muster_base::{
+    ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
+    progress::WorkProgress,
+};
 use muster_model::{
     content::edit::{Edit, GuestEdit},
     intent::Changeset,
@@ -357,11 +360,22 @@ impl NodeHandle {
         workspace: WorkspaceId,
         changeset: Changeset,
     ) -> Result<Committed, CommandError> {
+        self.commit_counted(workspace, changeset, WorkProgress::default()).await
+    }
+
+    /// Like [`Self::commit`]. If `progress` is cancelled in time, nothing is written.
+    pub async fn commit_counted(
+        &self,
+        workspace: WorkspaceId,
+        changeset: Changeset,
+        progress: WorkProgress,
+    ) -> Result<Committed, CommandError> {
         let is_answering = changeset
             .edits()
             .iter()
             .all(|it| matches!(it, Edit::Answer { .. } | Edit::Guest(GuestEdit::Answer { .. })));
-        let committed = self.run(move |actor| actor.apply_changeset(workspace, changeset)).await?;
+        let committed =
+            self.run(move |actor| actor.apply_changeset(workspace, changeset, &progress)).await?;
         if !is_answering {
             self.folder_turns.ask_for_turn(Urgency::Now);
         }

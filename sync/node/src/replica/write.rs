@@ -29,6 +29,7 @@ use std::iter;
 
 use muster_base::{
     ids::{AssessmentId, EnvelopeId, FrameworkHash, NodeId, ReviewId, StreamId},
+    progress::WorkProgress,
     time::Timestamp,
 };
 use muster_model::{
@@ -136,6 +137,24 @@ impl Replica {
     /// of those before it.
     pub fn commit_edits(&mut self, edits: Vec<Edit>, now: Timestamp) -> WriteResult {
         self.commit_unless(edits, now, |_, _| Ok(false))
+    }
+
+    /// Like [`Self::save_edits`]. Cancelling `progress` ends the transaction without a change.
+    pub(crate) fn save_counted(
+        &mut self,
+        edits: Vec<Edit>,
+        now: Timestamp,
+        progress: &WorkProgress,
+    ) -> WriteResult {
+        self.saving = Some(progress.count_to(edits.len() as u64));
+        let saved = self.save_edits(edits, now);
+        self.saving = None;
+        saved
+    }
+
+    /// Adds `edits` to the progress of the change. Fails if the user has cancelled it.
+    fn count_saved(&self, edits: usize) -> Result<(), Refusal> {
+        self.saving.iter().try_for_each(|it| it.advance(edits)).map_err(|_err| Refusal::Cancelled)
     }
 
     /// Writes those of `edits` that `is_taken` doesn't take, in the same transaction.
@@ -371,6 +390,23 @@ impl Replica {
         self.append_envelope(envelope)
     }
 
+    /// Writes several envelopes, and applies their edits together.
+    fn write_envelopes(
+        &mut self,
+        kind: EnvelopeKind,
+        stream: StreamId,
+        key: &SealingKey,
+        payloads: impl Iterator<Item = Vec<u8>>,
+    ) -> WriteResult {
+        let mut ids = Vec::new();
+        for payload in payloads {
+            let envelope = self.next_envelope(kind, stream, key, &payload)?;
+            ids.push(self.store_envelope(envelope)?);
+        }
+        self.process_pending();
+        Ok(ids)
+    }
+
     /// Seals and signs the envelope that comes next in this device's log.
     fn next_envelope(
         &self,
@@ -389,12 +425,18 @@ impl Replica {
     }
 
     fn append_envelope(&mut self, envelope: VerifiedEnvelope) -> Result<EnvelopeId, WriteError> {
+        let id = self.store_envelope(envelope)?;
+        self.process_pending();
+        Ok(id)
+    }
+
+    fn store_envelope(&mut self, envelope: VerifiedEnvelope) -> Result<EnvelopeId, WriteError> {
+        self.count_saved(0)?;
         let id = envelope.id();
         self.read_review_of(envelope.header().stream)?;
         self.store.append_envelopes(std::slice::from_ref(&envelope))?;
         self.store.copy_records(&[id])?;
         self.apply_envelope(envelope);
-        self.process_pending();
         Ok(id)
     }
 

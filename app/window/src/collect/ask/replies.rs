@@ -18,9 +18,10 @@ use crate::{
     bridge::requests::ReadRequestBook,
     collect::PageState,
     command::Effect,
-    files::{self, reading::FileReading},
+    files,
     page::{PageContext, rights},
     route::Route,
+    state::long_task::LongTask,
     state::toasts::ToastKind,
     task::Task,
     widgets::dialog,
@@ -172,7 +173,7 @@ fn begin_reading(
             today,
             now,
         };
-        FileReading::run(&own_ctx, sentence.to_owned(), || {
+        LongTask::read(&own_ctx, sentence.to_owned(), || {
             Ok(match source {
                 ReplySource::Files(paths) => read_files(context, &paths),
                 ReplySource::Pasted(text) => read_pasted(context, pasted, &text),

@@ -6,7 +6,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_base::ids::{ActionId, DeviceId, EditId, MemberId};
+use muster_base::{
+    encoding::to_json,
+    ids::{ActionId, DeviceId, EditId, MemberId},
+};
 use muster_scoring::answer::setting::AuthoredSetting;
 
 use super::{
@@ -99,35 +102,56 @@ impl Dossier<'_> {
             }
             plan.follow_ups.insert(key, value);
         }
-        let mut fields: BTreeMap<ActionId, ActionFields> = BTreeMap::new();
-        for (key, mut values) in self.entries("action", heads) {
-            let DossierKey::Action(action, field) = &key else { continue };
-            if field == PRESENCE {
-                continue;
+        let mut written: BTreeMap<ActionId, Vec<_>> = BTreeMap::new();
+        for (key, values) in self.entries("action", heads) {
+            if let DossierKey::Action(action, name) = key
+                && name != PRESENCE
+            {
+                let field = ActionField::ALL.into_iter().find(|it| it.name() == name);
+                written.entry(action).or_default().extend(field.map(|it| (it, values)));
             }
-            let mut history = self.0.history_until(&key.to_text(), values.clone());
-            let is_void = |it: &AuthoredValue<String>| {
-                if read_status_report(&it.value).is_some() {
-                    !self.was_assigned(*action, member_id_of(&it.device), heads)
-                } else {
-                    read_action_entry(field, &it.value) == Some(ActionEntry::Removed)
-                        && values.contains(it)
-                        && self.is_present(*action, heads)
-                }
-            };
-            if history.iter().any(|it| is_void(&it.written)) {
-                values = drop_values(&mut history, is_void);
-            }
-            fields.entry(*action).or_default().add_field(field, &values, history, member_id_of);
         }
-        for (id, fields) in fields {
-            if let Some(action) = fields.into_action(id) {
+        for (id, fields) in written {
+            if let Some(action) = self.read_action(id, fields, heads, member_id_of) {
                 plan.actions.insert(id, action);
             } else {
                 plan.deleted_actions.insert(id);
             }
         }
         plan
+    }
+
+    /// Builds `action` from the values of its fields as of `heads`; `None` if it has no title or
+    /// was removed.
+    fn read_action(
+        self,
+        action: ActionId,
+        written: Vec<(ActionField, Vec<AuthoredValue<String>>)>,
+        heads: Option<&[EditId]>,
+        member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
+    ) -> Option<Action> {
+        let prefix = format!(r#"{{"action":[{},"#, to_json(&action));
+        let keys: Vec<_> =
+            written.iter().map(|(field, _)| format!(r#"{prefix}"{}"]}}"#, field.name())).collect();
+        let mut histories = self.0.histories(prefix, keys.clone());
+        let mut fields = ActionFields::default();
+        for ((field, mut values), key) in written.into_iter().zip(keys) {
+            let mut history = histories.read(&key, values.clone());
+            let is_void = |it: &AuthoredValue<String>| {
+                if read_status_report(&it.value).is_some() {
+                    !self.was_assigned(action, member_id_of(&it.device), heads)
+                } else {
+                    read_action_entry(field.name(), &it.value) == Some(ActionEntry::Removed)
+                        && values.contains(it)
+                        && self.is_present(action, heads)
+                }
+            };
+            if history.iter().any(|it| is_void(&it.written)) {
+                values = drop_values(&mut history, is_void);
+            }
+            fields.add_field(field.name(), &values, history, member_id_of);
+        }
+        fields.into_action(action)
     }
 
     /// Returns whether `action` has an edit that no deletion has seen.

@@ -1,6 +1,9 @@
 //! Tests of dossiers: decisions, settings and actions of several people.
 
-use muster_base::ids::{ActionId, MemberId, ReviewId};
+use muster_base::{
+    ids::{ActionId, MemberId, ReviewId},
+    work,
+};
 use muster_scoring::{
     answer::{
         judgement::Decision,
@@ -237,4 +240,37 @@ fn a_signed_copy_of_any_size_is_read_as_of_its_own_heads() {
     for (heads, copy) in versions {
         assert_eq!(Dossier(&dossier).signed_copy(review, &heads), Some(copy));
     }
+}
+
+/// Returns the edits that give `count` actions a title and a long description.
+fn long_plan(count: u16, text: &str) -> Vec<DossierEdit> {
+    let edits = (0..count).flat_map(|number| {
+        let action = ActionId::from_bytes(u128::from(number).to_be_bytes());
+        [ActionEntry::Title(text.into()), ActionEntry::Description(text.repeat(1000))]
+            .map(|entry| DossierEdit::Plan { action, entry })
+    });
+    edits.collect()
+}
+
+#[test]
+fn edits_beyond_the_limit_form_a_chain_that_replaces_all_values_in_one_walk() {
+    let mut dossier = new_dossier();
+    write(&mut dossier, A, &[plan(ActionEntry::Title("Other".into()))]);
+    write(&mut dossier, B, &long_plan(200, "b"));
+    let edits = long_plan(200, "later");
+    let chain = Dossier(&dossier).prepare_chain(STREAM, A, Timestamp(2), &edits).unwrap();
+    let chain: Vec<_> = chain.iter().map(|it| decode(A, it)).collect();
+    assert!(chain.len() > 3);
+
+    let (refused, work) = work::measure(|| dossier.apply_edits(&chain));
+    assert_eq!((refused, work.document_walks), (BTreeMap::new(), 1));
+    let (mut actions, work) = work::measure(|| actions_of(&dossier));
+    actions.remove(&ACTION);
+    assert_eq!(actions.len(), 200);
+    for action in actions.values() {
+        assert_eq!((&*action.title, action.description.len()), ("later", 5000));
+        assert_eq!((action.conflicts.len(), action.history.len()), (0, 4));
+    }
+    // Each action has two edits, whatever the number of its fields.
+    assert!(work.document_searches <= 2 * 200 + 10, "{work:?}");
 }

@@ -317,8 +317,7 @@ impl FindingList<'_> {
 
     fn propose_reopening(&mut self, id: &Name, occasion: Occasion) {
         let Some(finding) = self.findings.iter_mut().find(|it| it.id == *id) else { return };
-        let earlier_actions =
-            self.plan.work().filter(|it| finding.is_addressed_by(it)).map(|it| it.id).collect();
+        let earlier_actions = self.work.of_finding(finding).map(|it| it.id).collect();
         finding.is_proposed = true;
         finding.current.change =
             Some(StateChange { earlier_actions, ..StateChange::new(FindingState::Open, occasion) });

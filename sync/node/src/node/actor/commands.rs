@@ -1,7 +1,7 @@
 //! Commands that need more than one call on an open workspace.
 //! [`NodeHandle`](crate::node::NodeHandle) documents them.
 
-use muster_base::{ids::WorkspaceId, names::is_same_name};
+use muster_base::{ids::WorkspaceId, names::is_same_name, progress::WorkProgress};
 use muster_model::{
     content::{edit::Edit, free_text::FreeTextEdit},
     control::op::RenameTarget,
@@ -109,13 +109,14 @@ impl NodeActor {
         &mut self,
         id: WorkspaceId,
         changeset: Changeset,
+        progress: &WorkProgress,
     ) -> Result<Committed, CommandError> {
         if !changeset.needs_snapshot() {
-            return self.apply_edits(id, changeset.into_edits());
+            return self.apply_edits(id, changeset.into_edits(), progress);
         }
         let mut stored = Vec::new();
         let edits = self.open_workspace(id)?.prepare_edits(changeset, &mut stored);
-        let committed = edits.and_then(|it| self.apply_edits(id, it));
+        let committed = edits.and_then(|it| self.apply_edits(id, it, progress));
         if committed.is_err() {
             self.open_workspace(id)?.discard_files(&stored)?;
         }
@@ -126,6 +127,7 @@ impl NodeActor {
         &mut self,
         id: WorkspaceId,
         edits: Vec<Edit>,
+        progress: &WorkProgress,
     ) -> Result<Committed, CommandError> {
         for edit in &edits {
             if let Edit::Rename { of: RenameTarget::Workspace, to } = edit {
@@ -135,7 +137,7 @@ impl NodeActor {
         let open = self.open_workspace(id)?;
         let withdraws =
             edits.iter().any(|it| matches!(it, Edit::FreeText(FreeTextEdit::Withdraw { .. })));
-        let envelopes = open.save_edits(edits)?;
+        let envelopes = open.save_edits(edits, progress)?;
         if withdraws {
             open.erase_withdrawn_drafts()?;
         }
@@ -169,7 +171,7 @@ impl NodeActor {
             edits.push(invitation.into_edit(ticket.invite_id()));
             tickets.push(ticket);
         }
-        self.apply_edits(id, edits)?;
+        self.apply_edits(id, edits, &WorkProgress::default())?;
         let open = self.open_workspace(id)?;
         let complete = |ticket| open.write(|it| it.complete_ticket(ticket, clock::now()));
         tickets.into_iter().map(complete).collect()

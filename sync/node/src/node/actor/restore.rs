@@ -324,11 +324,11 @@ impl NodeActor {
         // The answers are processed first: whether one refers to a file decides which quota applies
         // to it.
         open.process_changes();
-        for file in files {
-            open.files.import_files(&[file?], &mut BundleSummary::default())?;
-        }
         if has_lost_key {
             open.inherit_from_lost_key()?;
+        }
+        for file in files {
+            open.files.import_files(&[file?], &mut BundleSummary::default())?;
         }
         Ok(workspace)
     }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_base::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, ReviewId},
+    progress::WorkProgress,
     time::{DAY_MS, Timestamp},
 };
 use muster_model::content::edit::Edit;
@@ -68,15 +69,16 @@ impl OpenWorkspace {
     pub(in crate::node) fn save_edits(
         &mut self,
         edits: Vec<Edit>,
+        progress: &WorkProgress,
     ) -> Result<Vec<EnvelopeId>, CommandError> {
         let now = clock::now();
         if self.workspace.is_facilitating() || !edits.iter().any(is_needed_by_facilitator) {
-            return self.write(|it| it.save_edits(edits, now));
+            return self.write(|it| it.save_counted(edits, now, progress));
         }
         let envelopes = self.write(|replica| {
             // Receipts list only envelopes.
             replica.set_sealing(Sealing::AtOnce);
-            replica.save_edits(edits, now)
+            replica.save_counted(edits, now, progress)
         })?;
         match self.synced.sync.waiting_work.map(|it| it.delivery.stage) {
             None => self.own_work = OwnWork { since: now, envelopes: BTreeSet::new() },

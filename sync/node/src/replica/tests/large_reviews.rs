@@ -1,6 +1,6 @@
 //! Reviews whose assignments don't fit into one envelope. Long ids make a few people enough.
 
-use muster_base::{ids::ActionId, work};
+use muster_base::{ids::ActionId, progress::WorkProgress, work};
 use muster_model::{
     content::{action::FollowUpKey, edit::GuestEdit},
     review::size::{MAX_PEOPLE, encoded_size},
@@ -173,4 +173,18 @@ fn more_guests_and_their_answers_are_copied_without_more_folds() {
         work.folds
     };
     assert_eq!(folds(GUESTS), folds(2));
+}
+
+#[test]
+fn a_cancelled_change_writes_nothing_and_can_be_saved_again() {
+    let mut ana = new_workspace();
+    let before = ana.snapshot();
+    let progress = WorkProgress::default();
+    progress.cancel();
+    let guests = || add_guests(GUESTS, |_| Vec::new());
+    let cancelled = ana.save_counted(guests(), NOW, &progress);
+    assert!(matches!(cancelled, Err(WriteError::Refused(Refusal::Cancelled))), "{cancelled:?}");
+    assert_eq!((&ana.snapshot().members, progress.percent()), (&before.members, None));
+    ana.save_edits(guests(), NOW).unwrap();
+    assert_eq!(ana.snapshot().members.len(), GUESTS + 1);
 }

@@ -19,7 +19,10 @@ use muster_model::{
 use muster_scoring::answer::{Answer, setting::Setting};
 
 use super::{WriteError, WriteResult, refuse_edit, unsent::EditTarget};
-use crate::replica::{Audience, Replica};
+use crate::{
+    format::envelope::{EnvelopeKind, edit_list},
+    replica::{Audience, Replica},
+};
 
 impl Replica {
     pub(super) fn write_agreements(
@@ -195,12 +198,10 @@ impl Replica {
         let dossier = self.state.views.dossier(assessment).unwrap_or(Dossier(&empty));
         let payload = dossier.prepare_edit(author, now, edits);
         if payload == Err(InvalidEdit::TooLarge) && edits.len() > 1 {
-            let mut ids = Vec::new();
-            for half in edits.chunks(edits.len().div_ceil(2)) {
-                ids.extend(self.write_dossier(assessment, half, now)?);
-                self.state.views.process_pending();
-            }
-            return Ok(ids);
+            let chain = dossier.prepare_chain(stream, author, now, edits).map_err(Refusal::from)?;
+            self.write_unsent_edits()?;
+            let payloads = chain.iter().map(|it| edit_list::encode(stream, author, &[it]));
+            return self.write_envelopes(EnvelopeKind::Dossier, stream, key, payloads);
         }
         let payload = payload.map_err(Refusal::from)?;
         let target = EditTarget { review: None, stream, key };

@@ -125,6 +125,7 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         self.check_answers(review, answers, now)?;
+        self.count_saved(1)?;
         let to_change = |(question, answer)| AnswerChange {
             question,
             answer,

@@ -47,6 +47,7 @@ fn invalid_entries() -> Vec<Refusal> {
         Refusal::NoCheck,
         Refusal::WithdrawnWithoutReason,
         Refusal::AcceptanceEnded,
+        Refusal::Cancelled,
         Refusal::PlanMoved,
         Refusal::NeedsRetest,
         Refusal::RetestNoBetter,
