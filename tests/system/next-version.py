@@ -1,4 +1,4 @@
-"""Turns a copy of the source into a test build of the next version. It adds what docs/protocol.md allows within a format.
+"""Turns a copy of the source into a test build of the next version. It adds what model/base/src/version.rs allows within a format.
 
 usage: next-version.py FOLDER
 

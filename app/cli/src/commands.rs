@@ -2,6 +2,9 @@
 //!
 //! A command has `Args`, whose doc comment is its help, and `run`. It imports no other command:
 //! shared code is in the modules outside this one, and rules are in the use cases.
+//!
+//! A new one needs a variant in its group, and its name in the tree in `tests.rs`. It prints a view
+//! as text, and passes it to `out.json`.
 
 mod action;
 mod agree;

@@ -1,5 +1,8 @@
 //! The diagnostic log, the panic hook and the report for support.
 //!
+//! Write `tracing::warn!(%err, count, "a fixed message")`. The file keeps the message, integers,
+//! booleans and the kind of `err`.
+//!
 //! **Invariant:** the log file and the report contain only numbers and texts that are compiled into
 //! the program. So they hold no answers, names, paths, addresses or secrets, whatever an event
 //! carries. Events of other crates never reach the file. Standard error shows events in full, and

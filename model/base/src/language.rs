@@ -6,6 +6,11 @@
 //! Every language has every entry. A list of words is a string in lower case, with a space between
 //! the words; a list of phrases is an array. Either may be empty, and needn't repeat a word that
 //! English has.
+//!
+//! To add a language, copy the `de` folders in `assets/locales` and `assets/guides` to its code,
+//! translate them, and add it to `with_languages!` and to `app/packaging/Info.plist`. To find the
+//! meaning of a JSON file's entries, search the code for its name. The compiler names a missing
+//! file, and `tests/acceptance/languages.rs` a missing entry. Frameworks have their own translations.
 
 mod words;
 

@@ -1,7 +1,25 @@
 //! The number of the data format, which logs, bundles, request files, receipts, tickets and
 //! connections state.
 //!
-//! `docs/protocol.md`, “Versions”, says what may change within a format.
+//! `docs/protocol.md`, “Versions”, says what needs a new format. Within one, data only grows:
+//!
+//! | To change | Do | An older Muster |
+//! |---|---|---|
+//! | A fact about an action, a finding or the plan | add a key under `action` or `follow-up` | keeps it and passes it on, in silence |
+//! | Any other fact | add a dossier key, an operation, a subject of free text or a kind of envelope | does the same. If a current device of a current facilitator wrote it, it asks for an update before its user signs |
+//! | A rule of rating or scoring | change the code, and keep no old rule | shows the signed result, beside its own if that differs |
+//! | The wording of a framework | edit the pack | reads the pack from the log or the invitation's file |
+//!
+//! - **Operations and stored values never gain a field or a variant**, and a key never changes its
+//!   meaning. An older program would ignore such an operation, or drop the field when it rewrites
+//!   the value. A variant that is stored only under a new key is safe: an older program never reads
+//!   it.
+//! - A respondent's new entry blocks nothing, or any member could stop a review. So it must not be
+//!   able to change a result.
+//! - An older program doesn't copy unknown facts to a new edition or organisation. They stay where
+//!   they were written.
+//! - A pack with an unknown *rule* gives its reviews no result, and nobody can answer them without
+//!   an update.
 
 use std::cmp::Ordering;
 

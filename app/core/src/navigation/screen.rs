@@ -3,6 +3,11 @@
 use crate::text::i18n::tr;
 
 /// A page.
+///
+/// To add one, add it here and to [`Screen::ALL`]; the compiler then names the other places. Decide
+/// what it shows in `app/window/src/NAME/data.rs`, and draw it in `NAME.rs`. Add its state to
+/// `shell/page_states.rs`, and its name to the lists in `tests/acceptance/architecture.rs` and
+/// `languages.rs`. Test it in `tests/window`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Screen {
     /// Create or join a workspace, or open the example.

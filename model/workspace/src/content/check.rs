@@ -2,6 +2,12 @@
 //!
 //! A check *stands* until it is retested or withdrawn. Of the standing checks of a question, the
 //! lowest counts.
+//!
+//! It is one follow-up of the dossier, under its own id, so checks of two devices never collide. It
+//! names those that it retests, and its place in the series. Its files are stored before it.
+//!
+//! A new edition copies every check. A facilitator's device copies those that reach the old edition
+//! afterwards.
 
 use std::{
     cmp::Reverse,

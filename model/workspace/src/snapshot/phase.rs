@@ -1,4 +1,18 @@
 //! The kind and the phase of a review. Neither needs the answers of a finished review.
+//!
+//! Each change of phase is an intent, which writes an operation to the control history:
+//!
+//! | From | Intent | To |
+//! |---|---|---|
+//! | | `OpenReview` | Collecting |
+//! | Collecting | `Reveal` | Deciding |
+//! | Deciding; Collecting, if the user may see the result | `FinishReview` | Finished |
+//! | Finished | `CorrectReview` | Correcting |
+//! | Correcting | `FinishReview` or `DiscardCorrection` | Finished |
+//!
+//! Collecting never starts again: late answers are accepted instead. Further people can sign a
+//! finished review with `SignOff`, and a correction becomes a new version beside the signed one.
+//! `RemoveReview` hides a review in any phase.
 
 use super::{Review, Workspace};
 use crate::control::ReviewState;

@@ -1,6 +1,9 @@
 //! YAML 1.2 parser that keeps the line of each value. It uses the core schema and expands aliases
 //! within limits.
 //!
+//! `serde-saphyr` 3.2 doesn't serve here: its typed parsing reports only the first mistake in a file,
+//! and its untyped parsing turns `version: 1.10` into 1.1.
+//!
 //! Source: YAML 1.2.2, section 10.3 (core schema), <https://yaml.org/spec/1.2.2/>.
 
 use std::collections::{BTreeMap, BTreeSet};

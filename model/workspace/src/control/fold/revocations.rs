@@ -3,7 +3,8 @@
 //! A revocation is the removal of a member, a revoked device or a changed role. It also voids
 //! concurrent operations of its target, so it has to be known before the history is read. The
 //! history is therefore read repeatedly: each reading applies the revocations that had effect in
-//! the previous one, until nothing changes.
+//! the previous one, until nothing changes. With *n* revocations, the set may only shrink after
+//! *n* + 2 readings, so this ends.
 //!
 //! If two devices revoke each other concurrently, the more senior prevails. Where that would undo
 //! the revocation of an owner, only one of both reaches the fold (see `disputes`).

@@ -2,6 +2,10 @@
 //!
 //! A move needs no operation of its own. It begins when an owner changes the switch from one relay
 //! to another. An owner ends it early by setting the switch to the position that it has.
+//!
+//! For 30 days, devices also dial through the old relay if their user agreed to it, and facilitators
+//! stay reachable there. A position without a relay ends the move too. A new token for the same
+//! relay is a move without an old relay: a device has followed once it reports that operation.
 
 use std::collections::BTreeSet;
 

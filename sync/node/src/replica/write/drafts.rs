@@ -4,6 +4,13 @@
 //! the lane and deletes them, in one transaction. The free text that they replace is erased later,
 //! once they count.
 //!
+//! A changed note is written with a new version of its level, and replaces all earlier versions. So
+//! a late submission changes nothing that is pinned. A device that isn't admitted also writes its
+//! current text again under a new key, which alone goes into its next reply.
+//!
+//! Receipts carry the number of answers until the first submission, and then that of the drafts. A
+//! receipt that lacks its device's last submission is outdated.
+//!
 //! **Invariant:** only [`Replica::send_drafts`] puts the content of a draft into an envelope.
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};

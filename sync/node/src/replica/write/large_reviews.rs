@@ -1,4 +1,8 @@
 //! Keeps the operations of a [large review](muster_model::review::size) within one envelope each.
+//!
+//! Assignments that don't fit into the opening follow it. Before a finish that wouldn't fit, the
+//! longest lists are reduced to the fewest nodes, then widened to whole dimensions, and as a last
+//! resort removed.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -6,6 +6,9 @@
 //! is dialled every two minutes. A one-off exchange (`muster sync`) dials all known devices
 //! instead.
 //!
+//! A restored device awaits each of the others for a month, until it has met them: they can't call a
+//! device that they don't know.
+//!
 //! A peer keeps one link to each device, so a computer and its copy *displace* each other. Both
 //! notice that, and each takes the link back as soon as it has something to send.
 //!

@@ -4,6 +4,9 @@
 //! backup follows without asking. Both concern only texts that one device wrote for its user's
 //! answers, and the second only a respondent's.
 //!
+//! A respondent's text in a blind review is due once its successor is pinned, and all other after
+//! the finish. The texts of late answers are spared.
+//!
 //! **Invariant:** a text that is part of a pinned answer, or of one that any finish lists, is never
 //! reported as replaced. Earlier finishes matter, because a correction can be discarded.
 
