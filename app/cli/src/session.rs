@@ -474,6 +474,12 @@ impl CliSession {
         WaitingLine::begin(&self.progress)
     }
 
+    /// Opens the workspaces that the command didn't name.
+    pub(super) async fn load_all(&self) -> Result<(), Failure> {
+        let _waiting = self.show_waiting();
+        Ok(self.node.load_all().await?)
+    }
+
     /// Writes a sync file like [`write_file`](crate::arguments::files::write_file). Returns its size.
     pub(super) fn save_sync_file(
         &self,

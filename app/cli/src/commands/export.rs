@@ -268,7 +268,7 @@ async fn export_dates(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    session.node().load_all().await?;
+    session.load_all().await?;
     let node_state = session.node_state();
     let workspaces = node_state.workspaces.values().map(|it| it.workspace.as_ref());
     let mut dates = dates::calendar_dates(workspaces, local_time::today());

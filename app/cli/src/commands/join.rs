@@ -62,7 +62,7 @@ pub(super) async fn run(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let ticket = read_ticket(&args.ticket)?;
-    session.node().load_all().await?;
+    session.load_all().await?;
     // This comes before the question, so that the user can still stop.
     if let Some(advice) = warn_of_namesake(&ticket, &session.node_state()) {
         out.note(format!("{}. {}", advice.headline, advice.remedy))?;

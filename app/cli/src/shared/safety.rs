@@ -163,7 +163,7 @@ pub(crate) async fn take_due_steps(
 
 /// Names the command for a backup, with the folder of the user's other organisations.
 async fn advise_backup(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
-    session.node().load_all().await?;
+    session.load_all().await?;
     let folder = usual_backup_folder(&session.node_state()).map(quote_for_shell);
     let folder = folder.as_deref().unwrap_or("PATH");
     let option =

@@ -516,11 +516,11 @@ fn trace_history(
     let mut to_visit = latest;
     let mut found: BTreeMap<EditId, PastValue<String>> = BTreeMap::new();
     while let Some(written) = to_visit.pop() {
-        if !found.contains_key(&written.edit) {
+        found.entry(written.edit).or_insert_with(|| {
             let replaced = replaced_by(written.edit);
             to_visit.extend(replaced.iter().cloned());
-            found.insert(written.edit, PastValue { written, replaced });
-        }
+            PastValue { written, replaced }
+        });
     }
     found.into_values().collect()
 }

@@ -236,6 +236,7 @@ pub(crate) async fn read_replies(
     context: &ReviewContext,
     paths: &[PathBuf],
 ) -> Result<ReceivedFiles, Failure> {
+    let _waiting = session.show_waiting();
     let workspace = context.workspace();
     let requests = session.node().request_book(workspace.id).await?;
     let intake_context = IntakeContext {

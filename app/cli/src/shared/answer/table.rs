@@ -6,6 +6,7 @@ use muster_base::{
     exact::Exact,
     ids::{AssessmentId, ReviewId},
     names::is_same_name,
+    progress::WorkProgress,
 };
 use muster_core::{
     import::{
@@ -29,6 +30,7 @@ use crate::{
         CliOutput,
         failure::Failure,
         mapping::{self, is_confirmed, split_pairs, unknown},
+        waiting_line::WaitingLine,
     },
     session::{CliSession, use_case::Accepted},
     shared::framework::refuse_file,
@@ -195,6 +197,7 @@ pub(crate) fn open(
     context: TableContext,
     purpose: TableUse,
 ) -> Result<TableImport, Failure> {
+    let _waiting = WaitingLine::begin(&WorkProgress::default());
     TableImport::open(source, frameworks, context, Some(purpose))
         .map_err(|it| Failure::failed(it.headline, it.remedy))
 }

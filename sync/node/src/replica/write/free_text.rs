@@ -125,14 +125,16 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         self.check_answers(review, answers, now)?;
-        self.count_saved(1)?;
         let to_change = |(question, answer)| AnswerChange {
             question,
             answer,
             note: None,
             kind: ChangeKind::Answer,
         };
-        self.write_and_renew(review, answers.iter().cloned().map(to_change).collect(), now)
+        let changes = answers.iter().cloned().map(to_change).collect();
+        let ids = self.write_and_renew(review, changes, now)?;
+        self.count_saved(1)?;
+        Ok(ids)
     }
 
     pub(super) fn check_answers(

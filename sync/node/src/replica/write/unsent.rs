@@ -307,6 +307,7 @@ impl Replica {
         edit: EditToSend,
     ) -> Result<EnvelopeId, WriteError> {
         let author = self.identity.device_id();
+        self.count_saved(0)?;
         let local_key = self.own_identity.local_key();
         let nonce = self.crypto.random_bytes()?;
         let record = edit.to_record(self.identity.signer(), stream, &local_key, nonce);
