@@ -18,7 +18,7 @@ answer {question} 2
 send --yes
 import answers.csv --accept --yes
 member list
-member add "Ida Berg, CFO"
+member add "Ida Berg, CFO" --dimensions all
 member edit "Ida Berg" --name "Ida Falk"
 member remove "Ida Falk" --yes
 invite Ben --dimensions all --yes --out ben.muster-invite
@@ -64,7 +64,7 @@ review correct --discard --yes
 review open Next
 ask --out requests
 ask --sheets sheets
-ask --form microsoft --out form.docx
+ask --form limesurvey --out form.txt
 review delete Next
 review import earlier.csv --date 2020-01-01 --accept --yes
 framework list

@@ -2,6 +2,8 @@
 """Times every command and page on small and large inputs, and prints the table of docs/benchmark.md.
 
 It needs Linux, GNU time, Xvfb, xdotool and LibreOffice. `tests/bench/run.sh` builds the programs and starts it.
+A figure is the median of three runs, in which the releases take turns. It fails if the help lists a command that it lacks.
+`cargo bench -p muster-model -p muster-formats` times single functions of scoring, documents and imports.
 """
 
 import argparse
@@ -91,7 +93,8 @@ def compare_with_others(options: argparse.Namespace, place: Path) -> Iterator[Ro
     inputs.in_client(device).run("review", "end", "--yes")
     office = ["soffice", "--headless", "--convert-to"]
     measure([*office, "xlsx", "answers.csv"], device.folder)
-    opened = Cost.median(measure(["soffice", "--headless", "--terminate_after_init", "answers.xlsx"], device.folder)[0] for _ in range(5))
+    # Without a display, LibreOffice opens a file only to convert it. CSV is the least work.
+    opened = Cost.median(measure([*office, "csv", "--outdir", "opened", "answers.xlsx"], device.folder)[0] for _ in range(5))
     result = Cost.median(device.cost("result") for _ in range(5))
     yield "`muster result` for 50 × 356, against LibreOffice opening these answers", result.seconds / opened.seconds, 0.1
 
