@@ -1,8 +1,8 @@
 //! Tests of the work in a frame, and of long work that the user can cancel.
 
-use std::sync::mpsc;
+use std::{fs, sync::mpsc};
 
-use egui_kittest::Harness;
+use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_base::{
     ids::ReviewId,
     work::{self, Work},
@@ -16,8 +16,10 @@ use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::{app::App, bridge::requests::Save, files};
 
 use super::{
-    fake_node, open, open_new_workspace, open_on, press, shows, shows_text,
-    test_review::{JONAS, TestReview, level},
+    drop_file, fake_node,
+    guests::with_guest,
+    open, open_new_workspace, open_on, press, shows, shows_text,
+    test_review::{JONAS, TestReview, framework, level},
     wait_for, wait_until,
 };
 
@@ -99,5 +101,42 @@ fn a_change_that_takes_long_to_save_shows_its_share_and_can_be_cancelled() {
     window.run_steps(3);
     assert!(shows(&window, "Saving… 40%"));
     press(&mut window, "Cancel");
-    assert!(writing.advance(1).is_err() && !shows_text(&window, "Saving…"));
+    assert!(writing.advance(1).is_err() && shows(&window, "Cancelling…"));
+}
+
+#[test]
+fn signing_is_cancelled_in_the_bar_or_in_its_dialog() {
+    for is_in_bar in [true, false] {
+        let review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3);
+        let (mut window, fake_node) = open_on(Screen::Result, review.node_state());
+        press(&mut window, "Finish review");
+        press(&mut window, "Sign and finish");
+        let call = fake_node.state_mut().take_call::<Save>().unwrap();
+        fake_node.state_mut().elapsed = 1000;
+        window.run_steps(3);
+        let mut buttons: Vec<_> = window.get_all_by_label("Cancel").collect();
+        buttons.sort_by(|a, b| a.rect().top().total_cmp(&b.rect().top()));
+        assert_eq!(buttons.len(), 2);
+        buttons[usize::from(is_in_bar)].click();
+        window.run_steps(3);
+        assert!(call.request.1.is_cancelled() && shows(&window, "Cancelling…"));
+    }
+}
+
+#[test]
+fn only_the_replies_and_answers_in_view_are_drawn() {
+    let framework = framework();
+    let rows = framework.questions().into_iter().filter(|it| framework.scale_of(it).is_some());
+    let rows: Vec<_> = rows.map(|it| format!("{},3\n", it.id)).collect();
+    let folder = tempfile::tempdir().unwrap();
+    for n in 0..50 {
+        let sheet = format!("ID,Level\n{}", rows.concat());
+        fs::write(folder.path().join(format!("{n}.csv")), sheet).unwrap();
+    }
+    let (mut window, _) = open_on(Screen::Collect, with_guest(Secrecy::Blind).node_state());
+    drop_file(&mut window, folder.path());
+    wait_for(&mut window, "50 replies");
+    window.run_steps(3);
+    let rows = work_of_frame(&mut window).rows_drawn;
+    assert!((5..30).contains(&rows), "{rows} rows");
 }

@@ -25,10 +25,13 @@ use self::process::{Typesetter, in_thread};
 /// The hidden argument that starts Muster as the typesetter.
 pub const TYPESETTER_ARGUMENT: &str = "--typesetter";
 
-/// Time limit for typesetting and photos. A report of 600 pages takes four seconds.
+/// Time limit for typesetting. A report of 600 pages takes four seconds.
 const TYPESET_LIMIT: Duration = Duration::from_mins(5);
 /// Time limit for all other calls.
 const SHORT_LIMIT: Duration = Duration::from_secs(30);
+
+/// Says whether the caller has given up. The typesetter is stopped then.
+pub type IsCancelled<'a> = &'a dyn Fn() -> bool;
 
 /// Failure of a call.
 #[derive(Debug, thiserror::Error, Serialize, Deserialize)]
@@ -111,18 +114,18 @@ pub fn find_glyphs(
 }
 
 /// Makes a tagged PDF file (PDF/UA-1).
-pub fn typeset(job: TypesetJob) -> Result<TypesetPdf, PdfError> {
-    call_program(&PdfRequest::Typeset(job))
+pub fn typeset(job: TypesetJob, is_cancelled: IsCancelled<'_>) -> Result<TypesetPdf, PdfError> {
+    Typesetter::start()?.call(&PdfRequest::Typeset(job), TYPESET_LIMIT, is_cancelled)
 }
 
 /// Lays out the pages of the file that [`typeset`] makes.
-pub fn lay_out(job: TypesetJob) -> Result<LaidOutPages, PdfError> {
+pub fn lay_out(job: TypesetJob, is_cancelled: IsCancelled<'_>) -> Result<LaidOutPages, PdfError> {
     let mut typesetter = Typesetter::start()?;
-    let count = typesetter.call(&PdfRequest::LayOut(job), TYPESET_LIMIT)?;
+    let count = typesetter.call(&PdfRequest::LayOut(job), TYPESET_LIMIT, is_cancelled)?;
     let (requests, received) = mpsc::sync_channel::<PageRequest>(0);
     let serve = move || {
         for (index, reply) in received {
-            drop(reply.send(typesetter.call(&PdfRequest::DrawPage(index), SHORT_LIMIT)));
+            drop(reply.send(typesetter.call(&PdfRequest::DrawPage(index), SHORT_LIMIT, &|| false)));
         }
     };
     in_thread(serve).map_err(|err| PdfError(err.to_string()))?;
@@ -159,10 +162,5 @@ pub fn shrink_photo(file: Vec<u8>) -> Result<Photo, PdfError> {
 }
 
 fn call_program<T: DeserializeOwned>(request: &PdfRequest) -> Result<T, PdfError> {
-    let limit = if matches!(request, PdfRequest::FindGlyphs(..) | PdfRequest::DrawPng(_)) {
-        SHORT_LIMIT
-    } else {
-        TYPESET_LIMIT
-    };
-    Typesetter::start()?.call(request, limit)
+    Typesetter::start()?.call(request, SHORT_LIMIT, &|| false)
 }

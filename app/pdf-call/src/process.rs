@@ -14,7 +14,10 @@ use std::{
 
 use serde::de::DeserializeOwned;
 
-use crate::{PdfError, PdfRequest, TYPESETTER_ARGUMENT};
+use crate::{IsCancelled, PdfError, PdfRequest, TYPESETTER_ARGUMENT};
+
+/// Time after which a call notices that it was cancelled.
+const CANCEL_PACE: Duration = Duration::from_millis(100);
 
 /// A child process, which is killed when this is dropped.
 #[derive(Debug)]
@@ -46,16 +49,26 @@ impl Typesetter {
         Ok(Self { child, requests, replies, complaint })
     }
 
-    /// Returns the reply to `request`, unless that takes longer than `limit`.
+    /// Returns the reply to `request`, unless that takes longer than `limit` or is cancelled.
     pub(crate) fn call<T: DeserializeOwned>(
         &mut self,
         request: &PdfRequest,
         limit: Duration,
+        is_cancelled: IsCancelled<'_>,
     ) -> Result<T, PdfError> {
         let request = postcard::to_vec(request)
             .map_err(|err| failure(format_args!("can't be called: {err}")))?;
         drop(self.requests.try_send(request));
-        match self.replies.recv_timeout(limit) {
+        let mut waited = Duration::ZERO;
+        let reply = loop {
+            match self.replies.recv_timeout(CANCEL_PACE) {
+                Err(RecvTimeoutError::Timeout) if waited < limit && !is_cancelled() => {
+                    waited += CANCEL_PACE;
+                }
+                reply => break reply,
+            }
+        };
+        match reply {
             Ok(reply) => {
                 postcard::from_bytes(&reply).map_err(|_err| failure("gave an unreadable reply"))?
             }
@@ -64,7 +77,7 @@ impl Typesetter {
                 drop(self.child.kill());
                 Err(failure(format_args!(
                     "was stopped after {} seconds without a result",
-                    limit.as_secs()
+                    waited.as_secs()
                 )))
             }
             Err(RecvTimeoutError::Disconnected) => {
@@ -158,15 +171,18 @@ mod tests {
     use super::*;
     use crate::SHORT_LIMIT;
 
-    fn error_of(command: &mut Command, limit: Duration) -> String {
+    fn error_of(command: &mut Command, limit: Duration, is_cancelled: IsCancelled<'_>) -> String {
         let more_than_a_pipe_holds = PdfRequest::DrawPng(" ".repeat(1 << 20));
-        Typesetter::run(command).unwrap().call::<u8>(&more_than_a_pipe_holds, limit).unwrap_err().0
+        let mut program = Typesetter::run(command).unwrap();
+        program.call::<u8>(&more_than_a_pipe_holds, limit, is_cancelled).unwrap_err().0
     }
 
     #[test]
-    fn a_program_that_neither_reads_nor_replies_is_stopped() {
-        let error = error_of(Command::new("sleep").arg("60"), Duration::from_millis(50));
-        assert_eq!(error, "the typesetter was stopped after 0 seconds without a result");
+    fn a_program_that_neither_reads_nor_replies_is_stopped_at_the_limit_or_on_request() {
+        for (limit, is_cancelled) in [(Duration::from_millis(50), false), (Duration::MAX, true)] {
+            let error = error_of(Command::new("sleep").arg("60"), limit, &|| is_cancelled);
+            assert!(error.starts_with("the typesetter was stopped after"), "{error}");
+        }
     }
 
     #[test]
@@ -185,15 +201,19 @@ mod tests {
     fn the_input_of_the_program_stays_open_between_requests() {
         let mut echo = Typesetter::run(&mut Command::new("cat")).unwrap();
         for _ in 0..2 {
-            let error = echo.call::<u8>(&PdfRequest::DrawPage(0), SHORT_LIMIT).unwrap_err();
+            let error =
+                echo.call::<u8>(&PdfRequest::DrawPage(0), SHORT_LIMIT, &|| false).unwrap_err();
             assert_eq!(error.0, "the typesetter gave an unreadable reply");
         }
     }
 
     #[test]
     fn a_failure_is_described() {
-        let error =
-            error_of(Command::new("sh").args(["-c", "echo No font >&2; false"]), SHORT_LIMIT);
+        let error = error_of(
+            Command::new("sh").args(["-c", "echo No font >&2; false"]),
+            SHORT_LIMIT,
+            &|| false,
+        );
         assert_eq!(error, "the typesetter failed (exit status: 1) No font");
     }
 }

@@ -42,6 +42,7 @@ use std::collections::BTreeSet;
 
 use muster_base::{
     ids::{MemberId, ReviewId},
+    progress::WorkProgress,
     time::Date,
 };
 use muster_model::{
@@ -211,9 +212,18 @@ pub fn make_report(
     options: &ReportOptions,
     format: ReportFormat,
 ) -> Result<FinishedReport, ReportError> {
+    make_unless_cancelled(source, options, format, &WorkProgress::default())
+}
+
+fn make_unless_cancelled(
+    source: ReportSource<'_>,
+    options: &ReportOptions,
+    format: ReportFormat,
+    progress: &WorkProgress,
+) -> Result<FinishedReport, ReportError> {
     options.kind.check_format(format)?;
     let language = if format.is_for_people() { options.language } else { Locale::English };
-    source.for_readers(language, options, |source| write_report(source, options, format))
+    source.for_readers(language, options, |source| write_report(source, options, format, progress))
 }
 
 /// Makes a report to be passed on.
@@ -224,8 +234,9 @@ pub async fn make_signed_report(
     source: ReportSource<'_>,
     options: &ReportOptions,
     format: ReportFormat,
+    progress: &WorkProgress,
 ) -> Result<FinishedReport, ReportError> {
-    let report = make_report(source, options, format)?;
+    let report = make_unless_cancelled(source, options, format, progress)?;
     if !format.is_signed() {
         return Ok(report);
     }
@@ -246,13 +257,14 @@ fn write_report(
     source: ReportSource<'_>,
     options: &ReportOptions,
     format: ReportFormat,
+    progress: &WorkProgress,
 ) -> Result<FinishedReport, ReportError> {
     let mut missing_characters = BTreeSet::new();
     let (bytes, counts) = match format {
         ReportFormat::Pdf => {
             let document = compose_document(source, options);
             let pdf;
-            (pdf, missing_characters) = pdf::write_pdf(&document)?;
+            (pdf, missing_characters) = pdf::write_pdf(&document, progress)?;
             let counts = ReportCounts::of_document(&document);
             (pdf.bytes.into_vec(), ReportCounts { pages: Some(pdf.pages), ..counts })
         }

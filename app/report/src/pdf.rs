@@ -8,7 +8,7 @@ mod template_json;
 
 use std::{cell::RefCell, collections::BTreeSet};
 
-use muster_base::{time::Date, work};
+use muster_base::{progress::WorkProgress, time::Date, work};
 use muster_pdf_call::{ByteBuf, FontSource, LaidOutPages, PdfError, TypesetJob, TypesetPdf};
 
 use super::{ReportError, document::Document, logo::LogoKind};
@@ -19,13 +19,20 @@ const TEMPLATE: [&str; 2] = [
 ];
 
 /// Returns the file, with the characters that no font has.
-pub(super) fn write_pdf(document: &Document) -> Result<(TypesetPdf, BTreeSet<char>), ReportError> {
-    typeset_document(document, muster_pdf_call::typeset).map_err(to_error)
+pub(super) fn write_pdf(
+    document: &Document,
+    progress: &WorkProgress,
+) -> Result<(TypesetPdf, BTreeSet<char>), ReportError> {
+    typeset_document(document, |job| muster_pdf_call::typeset(job, &|| progress.is_cancelled()))
+        .map_err(to_error)
 }
 
-pub(super) fn lay_out(document: &Document) -> Result<LaidOutPages, ReportError> {
-    let (pages, _missing) =
-        typeset_document(document, muster_pdf_call::lay_out).map_err(to_error)?;
+pub(super) fn lay_out(
+    document: &Document,
+    progress: &WorkProgress,
+) -> Result<LaidOutPages, ReportError> {
+    let call = |job| muster_pdf_call::lay_out(job, &|| progress.is_cancelled());
+    let (pages, _missing) = typeset_document(document, call).map_err(to_error)?;
     Ok(pages)
 }
 

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, path::Path, sync::Arc};
 
-use muster_base::ids::FileId;
+use muster_base::{ids::FileId, progress::WorkProgress};
 use muster_core::plan::PlanView;
 use muster_pdf_call::Photo;
 use muster_scoring::answer::evidence::{Evidence, FileRef};
@@ -25,13 +25,15 @@ pub(crate) async fn load_photos(
     node: &NodeHandle,
     source: ReportSource<'_>,
     options: &ReportOptions,
+    progress: &WorkProgress,
 ) -> Result<(Photos, Vec<String>), ReportError> {
     let files = match with_rated_review(source, options, |it| Ok(list_photos(it))) {
         Err(ReportError::NoResult) => Vec::new(),
         files => files?,
     };
     let (mut photos, mut unusable) = (Photos::new(), Vec::new());
-    for file in files {
+    let work = progress.count_to(files.len() as u64);
+    for file in files.into_iter().take_while(|_| work.advance(1).is_ok()) {
         let opened = node.open_file(source.workspace.id, file.id).await.ok();
         let photo = opened.and_then(|it| muster_pdf_call::shrink_photo(it.bytes).ok());
         match photo {

@@ -1,6 +1,7 @@
 //! The pages of a report or the slides as pictures. A report is laid out once, however many of its
 //! pages are drawn.
 
+use muster_base::progress::WorkProgress;
 use muster_pdf_call::{DrawnPage, LaidOutPages, TypesetJob};
 
 use crate::{
@@ -27,6 +28,7 @@ impl ReportPreview {
     pub(crate) fn new(
         source: ReportSource<'_>,
         options: &ReportOptions,
+        progress: &WorkProgress,
     ) -> Result<Self, ReportError> {
         source.for_readers(options.language, options, |source| {
             if options.kind == ReportKind::Slides {
@@ -37,7 +39,7 @@ impl ReportPreview {
             }
             let document = compose_document(source, options);
             Ok(Self(Pages::Document {
-                pages: pdf::lay_out(&document)?,
+                pages: pdf::lay_out(&document, progress)?,
                 summary_index: usize::from(document.cover.is_some()),
                 summary: document.page.texts().join("\n"),
                 contents: document.contents().join("\n"),
@@ -62,7 +64,10 @@ impl ReportPreview {
             Pages::Slides(slides) => {
                 let (job, text) =
                     slides.get(index).or(slides.last()).ok_or(ReportError::NoResult)?;
-                (muster_pdf_call::lay_out(job.clone()).and_then(|it| it.draw_page(0)), text)
+                (
+                    muster_pdf_call::lay_out(job.clone(), &|| false).and_then(|it| it.draw_page(0)),
+                    text,
+                )
             }
         };
         Ok((drawn.map_err(pdf::to_error)?, text.clone()))

@@ -116,7 +116,7 @@ impl From<ReportError> for CaseError {
 impl ShareReport {
     /// Lays out its pages or slides for a preview.
     pub fn lay_out(&self) -> Result<ReportPreview, CaseError> {
-        Ok(ReportPreview::new(self.source(), &self.options_with_profile()?)?)
+        Ok(ReportPreview::new(self.source(), &self.options_with_profile()?, &self.progress)?)
     }
 
     fn options_with_profile(&self) -> Result<ReportOptions, CaseError> {
@@ -248,9 +248,11 @@ impl UseCase for ShareReport {
         // In Markdown, a photo is pages of code, which don't belong in a terminal.
         let is_printed = self.format == ReportFormat::Markdown && self.file.is_none();
         if options.kind.has_findings_in_full() && !is_printed {
-            (options.photos, unusable_photos) = load_photos(node, self.source(), &options).await?;
+            (options.photos, unusable_photos) =
+                load_photos(node, self.source(), &options, &self.progress).await?;
         }
-        let mut report = make_signed_report(node, self.source(), &options, self.format).await?;
+        let mut report =
+            make_signed_report(node, self.source(), &options, self.format, &self.progress).await?;
         let (size, files) = self.save(node, &options, &mut report.bytes).await?;
         let version = chosen.filter(|_| options.kind != ReportKind::Record).map(|it| {
             (

@@ -9,7 +9,10 @@ pub mod screen;
 use std::path::PathBuf;
 
 use egui::Key;
-use muster_base::ids::{NodeId, ReviewId, WorkspaceId};
+use muster_base::{
+    ids::{NodeId, ReviewId, WorkspaceId},
+    progress::WorkProgress,
+};
 use muster_core::{
     navigation::screen::Screen,
     text::i18n::tr,
@@ -44,7 +47,7 @@ pub use keys::KeyShortcut;
 #[derive(Debug)]
 pub enum Effect {
     /// Writes the edits of a running use case.
-    Save(Prepared, Responder<Committed>),
+    Save(Prepared, Responder<Committed>, WorkProgress),
     /// Sends a request to the node. The page keeps its task.
     Call(Box<dyn AnyCall>),
     /// Shows a message if the task fails.

@@ -34,6 +34,7 @@ use muster_core::{
     text::{explain, i18n::tr, labels, unfinished},
 };
 use muster_intake::ask::answers::EmailedWork;
+use muster_model::snapshot::Phase;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::background::BackgroundState;
 
@@ -165,6 +166,12 @@ fn describe_other_computers(cx: &ShellContext<'_>) -> Option<String> {
     delivery::describe_other_computers(&synced.workspace, review)
 }
 
+/// Returns whether the user has yet to send their answers. That email also has their other changes.
+fn is_answering(cx: &ShellContext<'_>) -> bool {
+    let shown = cx.shown().filter(|it| it.review.phase() == Phase::Collecting);
+    shown.is_some_and(|it| cx.state.screen == Screen::Answer || it.workspace.has_drafts(it.review))
+}
+
 /// Draws the most urgent notice about the window or the workspace. The next one appears once it is
 /// settled.
 fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
@@ -183,7 +190,7 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         panel.show(ui, |ui| switches::draw_banner(ui, &mut cx.for_setup(), question));
     } else if let Some(status) = synced
         .and_then(|it| WorkStatus::of(it, cx.state.background, cx.now))
-        .filter(|it| it.email == EmailOffer::Needed)
+        .filter(|it| it.email == EmailOffer::Needed && !is_answering(cx))
     {
         let email = tr!("delivery-work-email");
         if panel.show(ui, |ui| feedback::next_step(ui, &status.sentence, email)).inner {
@@ -260,15 +267,16 @@ fn describe_device_removal(synced: &SyncedWorkspace) -> Option<String> {
     Some(tr!("shell-removed", device = device))
 }
 
-/// Returns the reading or saving that the user is waiting for.
+/// Returns the work that the user is waiting for.
 fn overdue_task(ctx: &egui::Context, cx: &ShellContext<'_>) -> Option<Arc<LongTask>> {
-    let reading = LongTask::latest_reading(ctx);
-    if reading.is_some() || cx.state.oldest_change.is_some() {
+    // A cancelled reading changes nothing, so nobody waits for its end.
+    let reading = LongTask::latest_reading(ctx).filter(|it| !it.progress.is_cancelled());
+    let mut tasks: Vec<_> = reading.into_iter().chain(cx.shared.cases.long_tasks()).collect();
+    if !tasks.is_empty() || cx.state.oldest_change.is_some() {
         ctx.request_repaint_after(feedback::PROGRESS_PACE);
     }
-    let writing = cx.state.oldest_change.clone().filter(|it| it.progress.percent().is_some());
-    let mut tasks = reading.into_iter().chain(writing);
-    tasks.find(|it| !it.progress.is_cancelled() && it.is_overdue(cx.now))
+    tasks.extend(cx.state.oldest_change.clone().filter(|it| it.progress.percent().is_some()));
+    tasks.into_iter().find(|it| it.is_overdue(cx.now))
 }
 
 /// Draws the messages at the edge of the window and performs the actions that were clicked in them.
@@ -284,12 +292,14 @@ fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let task = overdue_task(ui.ctx(), cx);
     let percent = task.as_ref().and_then(|it| it.progress.percent()).filter(|it| *it > 0);
     let percent = percent.map_or_default(|it| tr!("widgets-percent-done", n = it));
-    let waiting = task.as_ref().map(|it| Toast {
-        id: LONG_TASK,
-        tone: ToastKind::Waiting,
-        headline: &it.sentence,
-        remedy: &percent,
-        offers: &[],
+    let cancel = [tr!("widgets-cancel")];
+    let waiting = task.as_ref().map(|it| {
+        let (headline, remedy, offers): (&str, &str, &[&str]) = if it.progress.is_cancelled() {
+            (tr!("shell-cancelling"), "", &[])
+        } else {
+            (&it.sentence, &percent, &cancel)
+        };
+        Toast { id: LONG_TASK, tone: ToastKind::Waiting, headline, remedy, offers }
     });
     let toasts: Vec<Toast<'_>> = messages
         .into_iter()

@@ -184,6 +184,11 @@ impl<T> Responder<T> {
     pub fn respond(self, result: Result<T, Advice>) -> bool {
         self.0.try_send(Some(result)).is_ok()
     }
+
+    /// Ends the task without a result.
+    pub fn cancel(self) {
+        drop(self.0.try_send(None));
+    }
 }
 
 /// Returns advice about a use case that was refused or has failed.

@@ -67,6 +67,7 @@ shell-copied = Kopiert: { $what }
 shell-asked-changed = Die Fragenauswahl wurde für alle geändert
 shell-no-change = Hier lässt sich nichts ändern
 shell-saving-change = Wird gespeichert …
+shell-cancelling = Wird abgebrochen …
 shell-not-now = { $what }: nicht verfügbar
 shell-all-check-out = Alle { $n } Änderungen sind verifiziert
 shell-undone = Rückgängig: { $what }

@@ -67,6 +67,7 @@ shell-copied = { $what } copied
 shell-asked-changed = The question set has changed for everyone
 shell-no-change = Nothing can be changed here
 shell-saving-change = Saving…
+shell-cancelling = Cancelling…
 shell-not-now = { $what }: unavailable
 shell-all-check-out = All { $n } changes are verified
 shell-undone = Undone: { $what }

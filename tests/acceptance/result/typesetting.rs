@@ -20,11 +20,18 @@ fn job(body: &str) -> TypesetJob {
 
 #[test]
 fn a_typeset_file_has_the_reported_pages() {
-    let pdf = typeset(job("One #pagebreak() Two")).unwrap();
+    let pdf = typeset(job("One #pagebreak() Two"), &|| false).unwrap();
     assert_eq!((pdf.pages, count_pages(&pdf.bytes)), (2, 2));
 }
 
 #[test]
 fn a_template_reads_no_file_of_this_computer() {
-    typeset(job("#read(\"Cargo.toml\")")).unwrap_err();
+    typeset(job("#read(\"Cargo.toml\")"), &|| false).unwrap_err();
+}
+
+#[test]
+fn cancelling_stops_the_typesetter() {
+    let endless = job("#for a in range(100000) { for b in range(100000) { } }");
+    let error = typeset(endless, &|| true).unwrap_err().0;
+    assert!(error.starts_with("the typesetter was stopped after"), "{error}");
 }

@@ -2,14 +2,20 @@
 
 use std::{
     io::{self, IsTerminal as _, Write as _},
-    sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender},
+    sync::{
+        atomic::{AtomicU32, Ordering},
+        mpsc::{self, Receiver, RecvTimeoutError, SyncSender},
+    },
     thread::{self, JoinHandle},
     time::Duration,
 };
 
 use muster_base::progress::WorkProgress;
 
-/// Appears after a second, and is removed when this is dropped.
+/// Tenths of a second that the command has worked, in all its steps.
+static WORKED: AtomicU32 = AtomicU32::new(0);
+
+/// Appears once the command has worked for a second, and is removed when this is dropped.
 #[derive(Debug)]
 pub(crate) struct WaitingLine(Option<(SyncSender<()>, JoinHandle<io::Result<()>>)>);
 
@@ -39,13 +45,16 @@ impl Drop for WaitingLine {
 fn show(progress: &WorkProgress, stopped: &Receiver<()>) -> io::Result<()> {
     // The cursor returns to the beginning, so that any other line overwrites this one.
     let print = |line: &str| write!(io::stderr(), "{line:16}\r");
-    let mut seconds = 0;
-    while stopped.recv_timeout(Duration::from_secs(1)) == Err(RecvTimeoutError::Timeout) {
-        seconds += 1;
-        print(&match progress.percent() {
-            Some(percent @ 1..) => format!("Working… {percent}%"),
-            _ => format!("Working… {seconds} s"),
-        })?;
+    let mut is_shown = false;
+    while stopped.recv_timeout(Duration::from_millis(100)) == Err(RecvTimeoutError::Timeout) {
+        let seconds = (WORKED.fetch_add(1, Ordering::Relaxed) + 1) / 10;
+        if seconds > 0 {
+            is_shown = true;
+            print(&match progress.percent() {
+                Some(percent @ 1..) => format!("Working… {percent}%"),
+                _ => format!("Working… {seconds} s"),
+            })?;
+        }
     }
-    if seconds > 0 { print("") } else { Ok(()) }
+    if is_shown { print("") } else { Ok(()) }
 }

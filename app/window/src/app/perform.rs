@@ -28,9 +28,9 @@ impl App {
     pub(super) fn perform(&mut self, ctx: &egui::Context, effect: Effect) {
         let now = ctx.input(|it| it.time);
         match effect {
-            Effect::Save(edits, responder) => {
+            Effect::Save(edits, responder, progress) => {
                 self.state.toasts.close_replaceable();
-                self.save(edits, ChangeOrigin::Page(responder));
+                self.save(edits, ChangeOrigin::Page(responder), progress);
             }
             Effect::Call(call) => self.bridge.send(call),
             Effect::ReportFailure(task) => self.unattended.push(task),

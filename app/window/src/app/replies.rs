@@ -2,7 +2,7 @@
 
 use std::{collections::VecDeque, sync::Arc};
 
-use muster_base::ids::WorkspaceId;
+use muster_base::{ids::WorkspaceId, progress::WorkProgress};
 use muster_core::{
     text::{
         advice::{self, Advice},
@@ -56,14 +56,14 @@ impl App {
     }
 
     /// Sends `edits` to the node, as a new change or to undo or repeat one.
-    pub(super) fn save(&mut self, edits: Prepared, origin: ChangeOrigin) {
+    pub(super) fn save(&mut self, edits: Prepared, origin: ChangeOrigin, progress: WorkProgress) {
         let synced = edits.workspace_id().and_then(|it| self.node_state.workspaces.get(&it));
         let Some(workspace) = synced.map(|it| &it.workspace) else { return };
         let inverse = self.state.undo.inverse(workspace, edits.changes().edits());
         let workspace = workspace.id;
         self.state.undo.note_sent(workspace, edits.changes().edits());
         let has_files = edits.changes().has_files();
-        let shown = LongTask::new(tr!("shell-saving-change").to_owned());
+        let shown = LongTask::new(tr!("shell-saving-change").to_owned(), progress);
         let task = self.call(Save(edits, shown.progress.clone()));
         self.pending.push_back(PendingChange {
             task,

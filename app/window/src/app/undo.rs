@@ -1,5 +1,6 @@
 //! Undo and redo in the window: saves a step, and shows a message that names the change.
 
+use muster_base::progress::WorkProgress;
 use muster_core::{
     text::i18n::tr,
     use_case::undo::{UndoDirection, written_answers},
@@ -18,7 +19,7 @@ impl App {
         for written in step.edits.iter().filter_map(written_answers) {
             self.page_state.answer.note_written(step.workspace, written, now);
         }
-        self.save(edits, ChangeOrigin::History(direction, step.subject));
+        self.save(edits, ChangeOrigin::History(direction, step.subject), WorkProgress::default());
         let hint = match direction {
             UndoDirection::Undo => {
                 tr!("shell-again", keys = WindowCommand::Redo.label().shortcut())

@@ -16,7 +16,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
 };
 use muster_intake::{
-    response::{ReceivedResponse, record::RecordReplies, waiting},
+    response::{ReceivedResponse, preview::PreviewedResponse, record::RecordReplies, waiting},
     status::{find_action, request::overdue_actions},
 };
 use muster_model::{
@@ -32,13 +32,19 @@ use super::PageState;
 use crate::{
     bridge::requests::ReadGuestHistory,
     command::Effect,
-    page::PageContext,
+    page::{
+        PageContext,
+        long_list::{LongList, RowNeed},
+    },
     route::Route,
     task::Task,
     theme::{self, icon},
     widgets::{Button, feedback, layout, text},
 };
 use reply::ShownReply;
+
+/// Number of replies up to which all are drawn, so that screen readers find each.
+const MAX_WHOLE_PAGE: usize = 40;
 
 /// The replies on the page. Nothing of them is stored until they are recorded.
 #[derive(Debug, Default)]
@@ -48,7 +54,7 @@ pub struct RepliesState {
     problems: Vec<String>,
     history: Task<Arc<GuestHistory>>,
     /// The comparison of `responses` with this snapshot.
-    preview: Option<(Arc<Workspace>, Arc<RecordReplies>)>,
+    preview: Option<(Arc<Workspace>, Arc<Comparison>)>,
     /// Number of times that replies were opened or recorded. It keys the scroll position, so that
     /// the page starts at its top.
     times_opened: usize,
@@ -63,6 +69,14 @@ pub struct RepliesState {
     opening: Task<DecryptedCopy, String>,
     /// Folders with copies of attachments that other programs show.
     open_copies: Vec<DecryptedCopy>,
+}
+
+/// The replies as they compare with the recorded answers.
+#[derive(Debug)]
+struct Comparison {
+    all: RecordReplies,
+    /// Those that the button records.
+    ready: RecordReplies,
 }
 
 impl RepliesState {
@@ -157,7 +171,7 @@ pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
 
 /// Compares the replies with the current snapshot. While they are being recorded, the comparison
 /// stays as it was.
-fn current_preview(cx: &mut PageContext<'_, PageState>) -> Option<Arc<RecordReplies>> {
+fn current_preview(cx: &mut PageContext<'_, PageState>) -> Option<Arc<Comparison>> {
     let workspace: &Arc<Workspace> = &cx.synced_workspace()?.workspace;
     let state = &mut cx.page_state.replies;
     if let Some((compared, preview)) = &state.preview
@@ -167,7 +181,8 @@ fn current_preview(cx: &mut PageContext<'_, PageState>) -> Option<Arc<RecordRepl
     }
     let history = state.history.value()?;
     let today = local_time::local_day(cx.now);
-    let preview = Arc::new(RecordReplies::new(workspace, history, &state.responses, today));
+    let all = RecordReplies::new(workspace, history, &state.responses, today);
+    let preview = Arc::new(Comparison { ready: all.ready(), all });
     state.preview = Some((Arc::clone(workspace), Arc::clone(&preview)));
     Some(preview)
 }
@@ -182,7 +197,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     let content = |ui: &mut Ui, cx: &mut PageContext<'_, PageState>| {
         let page = cx.state.screen.title();
         let state = &mut cx.page_state.replies;
-        let replies = &preview.answers.responses;
+        let replies = &preview.all.answers.responses;
         layout::column(ui, theme::WIDE, |ui| {
             let name = tr!("reply-back", page = page);
             if Button::link(page).icon(icon::ARROW_LEFT).name(&name).ui(ui).clicked() {
@@ -190,10 +205,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             }
             text::title(ui, &tr!("reply-title", n = replies.len()));
             feedback::warnings(ui, state.problems.iter().map(|it| Advice::new(it, "")));
-            for (nth, previewed) in replies.iter().enumerate() {
-                ui.add_space(theme::S);
-                layout::keyed(ui, nth, |ui| ShownReply { previewed }.ui(ui, state, workspace));
-            }
+            draw_replies(ui, replies, state, workspace);
         });
     };
     layout::keyed(ui, cx.page_state.replies.times_opened, |ui| {
@@ -212,9 +224,26 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
     }
 }
 
+fn draw_replies(
+    ui: &mut Ui,
+    replies: &[PreviewedResponse],
+    state: &mut RepliesState,
+    workspace: &Workspace,
+) {
+    let need = RowNeed::from(replies.len() <= MAX_WHOLE_PAGE);
+    LongList::show(ui, "replies", replies.len(), |ui, list| {
+        for (nth, previewed) in replies.iter().enumerate() {
+            list.row(ui, need, |ui| {
+                ui.add_space(theme::S);
+                layout::keyed(ui, nth, |ui| ShownReply { previewed }.ui(ui, state, workspace));
+            });
+        }
+    });
+}
+
 /// Draws the button that records the replies that are ready, and says what it leaves.
-fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, preview: &RecordReplies) {
-    let (all, ready) = (&preview.answers.responses, preview.ready());
+fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, preview: &Comparison) {
+    let (all, ready) = (&preview.all.answers.responses, &preview.ready);
     let n = ready.answers.count_changes();
     let label = if n == 0 { tr!("reply-done").to_owned() } else { tr!("reply-record", n = n) };
     let is_blocked = n == 0 && ready.left_over().len() == ready.answers.responses.len();
@@ -235,7 +264,7 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, preview: &Recor
             let attaches_originals = cx.page_state.replies.attaches_originals;
             cx.page_state.replies.recording =
                 cx.start(RecordReplies { attaches_originals, ..ready.clone() });
-            cx.page_state.replies.recorded = Some(ready);
+            cx.page_state.replies.recorded = Some(ready.clone());
         }
     });
 }

@@ -2,7 +2,7 @@
 
 use std::{fmt::Debug, mem, sync::Arc};
 
-use muster_base::ids::WorkspaceId;
+use muster_base::{ids::WorkspaceId, progress::WorkProgress};
 use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::{CaseContext, FollowUp, Outcome, Prepared, UseCase},
@@ -14,13 +14,20 @@ use super::PageContext;
 use crate::{
     bridge::requests::Run,
     command::Effect,
-    state::toasts::ToastKind,
+    state::{long_task::LongTask, toasts::ToastKind},
     task::{Responder, Task, case_advice},
 };
 
 /// The use cases that have no outcome yet.
 #[derive(Debug, Default)]
 pub struct RunningCases(Vec<Box<dyn AnyCase>>);
+
+impl RunningCases {
+    /// Returns the use cases that are shown while they take long.
+    pub(crate) fn long_tasks(&self) -> impl Iterator<Item = Arc<LongTask>> {
+        self.0.iter().filter_map(|it| it.long_task())
+    }
+}
 
 #[derive(Debug)]
 struct RunningCase<C: UseCase> {
@@ -31,6 +38,7 @@ struct RunningCase<C: UseCase> {
     work: Task<C::Done>,
     saving: Task<Committed>,
     page: WaitingPage<C::Facts>,
+    shown: Option<Arc<LongTask>>,
 }
 
 /// What the page that started a use case waits for. It shows a failure itself, unless it has
@@ -44,22 +52,36 @@ enum WaitingPage<F> {
 }
 
 trait AnyCase: Debug {
+    fn long_task(&self) -> Option<Arc<LongTask>>;
+
     /// Takes the next step. Returns the use case unless it has ended.
     fn advance(self: Box<Self>, cx: &mut PageContext<'_, ()>) -> Option<Box<dyn AnyCase>>;
 }
 
 impl<C: UseCase> AnyCase for RunningCase<C> {
+    fn long_task(&self) -> Option<Arc<LongTask>> {
+        self.shown.clone().filter(|_| self.work.is_running() || self.saving.is_running())
+    }
+
     fn advance(mut self: Box<Self>, cx: &mut PageContext<'_, ()>) -> Option<Box<dyn AnyCase>> {
         if self.work.poll().is_running() || self.saving.poll().is_running() {
             return Some(self);
         }
+        let progress = self.shown.as_ref().map_or_default(|it| it.progress.clone());
         if self.work.value().is_some()
             && let Some(edits) = self.edits.take().filter(|it| !it.is_empty())
         {
             let (saving, responder) = Task::start();
             self.saving = saving;
-            cx.push_effect(Effect::Save(edits, responder));
+            cx.push_effect(Effect::Save(edits, responder, progress));
             return Some(self);
+        }
+        if progress.is_cancelled() && self.work.error().or(self.saving.error()).is_some() {
+            if let WaitingPage::Outcome(page) = self.page {
+                page.cancel();
+            }
+            cx.show(ToastKind::Done, tr!("brief-refusal-cancelled"), "");
+            return None;
         }
         // A message and its Undo belong to the workspace shown. A failure can't wait for that.
         let is_hidden = self.workspace.is_some() && self.workspace != cx.state.workspace;
@@ -160,25 +182,48 @@ impl<'a, D> PageContext<'a, D> {
     /// Carries out a use case whose doubts the page has shown. A refusal, a failure and the outcome
     /// are shown as messages.
     pub fn run<C: UseCase>(&mut self, case: C) {
-        self.begin_case(case, WaitingPage::Nothing);
+        self.begin_case(case, WaitingPage::Nothing, None);
     }
 
     /// Like [`Self::run`], for a page that waits for the facts, and shows a failure itself.
     #[must_use]
     pub fn start<C: UseCase>(&mut self, case: C) -> Task<C::Facts> {
         let (task, responder) = Task::start();
-        if self.begin_case(case, WaitingPage::Facts(responder)) { task } else { Task::Idle }
+        if self.begin_case(case, WaitingPage::Facts(responder), None) { task } else { Task::Idle }
     }
 
     /// Like [`Self::start`], for a page that also shows the outcome itself.
     #[must_use]
     pub fn start_quietly<C: UseCase>(&mut self, case: C) -> Task<Outcome<C::Facts>> {
         let (task, responder) = Task::start();
-        if self.begin_case(case, WaitingPage::Outcome(responder)) { task } else { Task::Idle }
+        if self.begin_case(case, WaitingPage::Outcome(responder), None) { task } else { Task::Idle }
+    }
+
+    /// Like [`Self::start_quietly`], for work that may take long. The window then shows `sentence`
+    /// on any page, with a button that cancels `progress`. A cancelled task has no result.
+    #[must_use]
+    pub fn start_long<C: UseCase>(
+        &mut self,
+        case: C,
+        sentence: &str,
+        progress: WorkProgress,
+    ) -> Task<Outcome<C::Facts>> {
+        let (task, responder) = Task::start();
+        let shown = Some(LongTask::new(sentence.to_owned(), progress));
+        if self.begin_case(case, WaitingPage::Outcome(responder), shown) {
+            task
+        } else {
+            Task::Idle
+        }
     }
 
     /// Returns `false` if `case` is refused. Edits without work are sent in this frame, in order.
-    fn begin_case<C: UseCase>(&mut self, case: C, page: WaitingPage<C::Facts>) -> bool {
+    fn begin_case<C: UseCase>(
+        &mut self,
+        case: C,
+        page: WaitingPage<C::Facts>,
+        shown: Option<Arc<LongTask>>,
+    ) -> bool {
         let edits = match self.preview(&case) {
             Ok(edits) => edits,
             Err(reason) => {
@@ -199,6 +244,7 @@ impl<'a, D> PageContext<'a, D> {
             work,
             saving: Task::Idle,
             page,
+            shown,
         }));
         true
     }

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use egui::{CornerRadius, Frame, Margin, RichText, Ui};
-use muster_base::time::Date;
+use muster_base::{progress::WorkProgress, time::Date};
 use muster_core::{
     caution::describe_caution,
     navigation::{self, screen::Screen},
     result::finish::{RecoveredFinding, SignAndFinish},
     setup::updates::describe_older_devices,
     text::{advice::Advice, i18n::tr},
-    use_case::{Prepared, Saved},
+    use_case::{Outcome, Prepared, Saved},
 };
 use muster_intake::response::waiting;
 use muster_model::{
@@ -56,7 +56,8 @@ pub(super) struct FinishDialog {
     /// The workspace with the user's changes.
     input: PageMemo<TypedInput, Option<ReportInput>>,
     preview: PagePreview,
-    task: Task<()>,
+    task: Task<Outcome<()>>,
+    progress: WorkProgress,
 }
 
 impl FinishDialog {
@@ -66,6 +67,7 @@ impl FinishDialog {
             input: PageMemo::default(),
             preview: PagePreview::default(),
             task: Task::Idle,
+            progress: WorkProgress::default(),
         }
     }
 
@@ -146,7 +148,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownR
             let renames = names::confirm(cx);
             // Another review that still runs would otherwise take its place.
             cx.push_effect(Effect::ShowReview(shown.review.id));
-            state.task = cx.start(SignAndFinish { renames, ..state.case.clone() });
+            let case = SignAndFinish { renames, ..state.case.clone() };
+            state.progress = WorkProgress::default();
+            state.task = cx.start_long(case, tr!("results-finish-running"), state.progress.clone());
         }
         DialogResult::With(Choice::TakeALook) => {
             let prepared = cx.preview(&state.case).unwrap_or_default();
@@ -158,6 +162,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, shown: ShownR
             return show_cause(cx, &prepared);
         }
         DialogResult::With(Choice::Cancel) | DialogResult::Dismissed => {
+            state.progress.cancel();
             return state.keep_texts(cx);
         }
     }
@@ -205,11 +210,15 @@ fn draw_content(
                     Some(tr!("results-finish-result-moved").to_owned())
                 }
                 Ok(_) if unclear > 0 => Some(tr!("results-finish-unclear", n = unclear)),
-                Ok(prepared) => prepared
-                    .cautions()
-                    .first()
-                    .map(|it| describe_caution(shown.workspace, it).headline)
-                    .or_else(|| Some(prepared.doubts().first()?.advice.headline.clone())),
+                Ok(prepared) => {
+                    let cautions =
+                        prepared.cautions().iter().map(|it| describe_caution(shown.workspace, it));
+                    let doubts = prepared.doubts().iter().map(|it| it.advice.clone());
+                    cautions
+                        .chain(doubts)
+                        .map(|it| it.headline)
+                        .reduce(|all, next| format!("{all}. {next}"))
+                }
             };
             (missing_name, warning.is_some_and(|it| draw_warning(ui, &it)))
         });

@@ -16,7 +16,6 @@ use std::{path::PathBuf, sync::Arc};
 use egui::{Align, Layout, ScrollArea, Ui, UiBuilder, Vec2};
 use muster_base::{
     ids::{ActionId, ReviewId},
-    progress::WorkProgress,
     time::Date,
 };
 use muster_core::{
@@ -37,7 +36,7 @@ use super::PageState;
 use crate::{
     command::Effects,
     files,
-    page::{PageContext, long_work, memo::PageMemo, names},
+    page::{PageContext, memo::PageMemo, names},
     route::Route,
     task::Task,
     theme::{self, icon},
@@ -91,7 +90,6 @@ pub struct ShareState {
     choosing: Option<(ShareReport, Task<PathBuf, String>)>,
     /// The report that is being written.
     running_export: Task<Outcome<ReportSaved>>,
-    progress: WorkProgress,
     /// The options of the last export.
     exported: Option<ReportForm>,
     /// Result of the last export, or the reason why a chosen file can't be used.
@@ -108,9 +106,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         cx.page_state.share.choosing.take_if(|(_, task)| !task.poll().is_running())
         && let Some(path) = chosen.take_value()
     {
-        cx.page_state.share.progress = case.progress.clone();
+        let progress = case.progress.clone();
+        let case = ShareReport { file: Some(path), ..case };
         cx.page_state.share.running_export =
-            cx.start_quietly(ShareReport { file: Some(path), ..case });
+            cx.start_long(case, tr!("report-being-written"), progress);
     }
     let is_needed = cx.page_state.share.view.is_some() || cx.page_state.share.requested.is_some();
     let input = if is_needed { report_input(cx) } else { None };
@@ -125,6 +124,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
         cx.show_failure(Advice::new(tr!("report-not-saved"), reason));
     }
     if cx.page_state.share.view.is_none() {
+        // The outcome becomes a message.
+        cx.page_state.share.running_export = Task::Idle;
         // This ends the typesetter that holds its pages.
         cx.page_state.share.preview = preview::PagePreview::default();
     }
@@ -421,9 +422,7 @@ impl ShareState {
 
     /// Stores the results of background threads.
     fn store_results(&mut self) {
-        if let Some(result) = self.running_export.take()
-            && (result.is_ok() || !self.progress.is_cancelled())
-        {
+        if let Some(result) = self.running_export.take() {
             self.result = Some(result.map_err(|it| files::describe_failure(&it)));
         }
         match self.storing.take() {
@@ -466,10 +465,6 @@ fn start_export(
 }
 
 fn draw_export_state(ui: &mut Ui, state: &ShareState, effects: &mut Effects) {
-    if state.running_export.is_running() {
-        long_work::cancellable(ui, tr!("report-being-written"), &state.progress);
-        ui.add_space(theme::XS);
-    }
     match &state.result {
         Some(Ok(outcome)) => {
             text::strong(ui, &outcome.headline);

@@ -1,4 +1,4 @@
-//! Work on another thread that may take long: reading a file, or saving a change. After a second the
+//! Work on another thread that may take long: reading a file, making one, or saving a change. After a second the
 //! window says so, and offers to cancel.
 
 use std::sync::{Arc, OnceLock, Weak};
@@ -19,13 +19,13 @@ pub struct LongTask {
 }
 
 impl LongTask {
-    pub(crate) fn new(sentence: String) -> Arc<Self> {
-        Arc::new(Self { sentence, progress: WorkProgress::default(), began: OnceLock::new() })
+    pub(crate) fn new(sentence: String, progress: WorkProgress) -> Arc<Self> {
+        Arc::new(Self { sentence, progress, began: OnceLock::new() })
     }
 
     /// Runs `read`, which must change nothing. Returns `None` if the user has cancelled meanwhile.
     pub fn read<T>(ctx: &Context, sentence: String, read: impl FnOnce() -> T) -> Option<T> {
-        let reading = Self::new(sentence);
+        let reading = Self::new(sentence, WorkProgress::default());
         ctx.data_mut(|it| it.insert_temp(Id::NULL, Arc::downgrade(&reading)));
         ctx.request_repaint();
         let result = read();

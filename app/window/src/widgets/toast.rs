@@ -18,7 +18,7 @@ pub enum ToastKind {
     Warning,
     /// An error. It stays until it is closed.
     Error,
-    /// Work that goes on. Its last button cancels it.
+    /// Work that goes on. It can't be closed.
     Waiting,
 }
 
@@ -100,6 +100,10 @@ pub fn stack(ui: &mut Ui, toasts: &[Toast<'_>]) -> Option<ToastAction> {
                 pressed = draw_toast(ui, toast).or(pressed);
             }
         });
+        if toasts.iter().any(|it| it.tone == ToastKind::Waiting) {
+            // A dialog mustn't block its button.
+            ui.ctx().move_to_top(shown.response.layer_id);
+        }
         bar.height = shown.response.rect.height();
     }
     let has_moved = bar.height > 0.0 && bar.was_above_footer != last.was_above_footer;
@@ -119,16 +123,20 @@ fn draw_toast(ui: &mut Ui, toast: &Toast<'_>) -> Option<ToastAction> {
         ToastKind::Waiting => (icon::LOADER, colors.selected),
     };
     let close = tr!("widgets-close-message", what = toast.headline);
+    let is_waiting = toast.tone == ToastKind::Waiting;
     let offers = toast.offers.iter().enumerate();
     let mut buttons: Vec<_> = offers
-        .map(|(index, it)| (Button::secondary(it), ToastAction::Offer(toast.id, index)))
+        .map(|(index, it)| {
+            let button = Button::secondary(it);
+            (
+                if is_waiting { button.ignores_enter() } else { button },
+                ToastAction::Offer(toast.id, index),
+            )
+        })
         .collect();
-    let last = if toast.tone == ToastKind::Waiting {
-        Button::secondary(tr!("widgets-cancel")).ignores_enter()
-    } else {
-        Button::icon_only(icon::X, &close).hint("")
-    };
-    buttons.push((last, ToastAction::Close(toast.id)));
+    if !is_waiting {
+        buttons.push((Button::icon_only(icon::X, &close).hint(""), ToastAction::Close(toast.id)));
+    }
     let buttons_width: f32 =
         buttons.iter().map(|(button, _)| button.width(ui) + ui.spacing().item_spacing.x).sum();
     let mut pressed = None;
@@ -155,7 +163,7 @@ fn draw_toast(ui: &mut Ui, toast: &Toast<'_>) -> Option<ToastAction> {
             });
         });
     let announcement = format!("{} {}", toast.headline, toast.remedy);
-    let role = if toast.tone == ToastKind::Waiting { Role::Status } else { Role::Alert };
+    let role = if is_waiting { Role::Status } else { Role::Alert };
     shown.response.widget_info(|| WidgetInfo::labeled(role, true, announcement.trim()));
     text::announce(&shown.response, announcement.trim());
     pressed

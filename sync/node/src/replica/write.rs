@@ -146,7 +146,15 @@ impl Replica {
         now: Timestamp,
         progress: &WorkProgress,
     ) -> WriteResult {
-        self.saving = Some(progress.count_to(edits.len() as u64));
+        // Answers take nearly all the time of a large change.
+        let answers = edits.iter().filter(|it| {
+            matches!(
+                it,
+                Edit::Answer { .. }
+                    | Edit::Guest(GuestEdit::Answer { .. } | GuestEdit::AnswerByName { .. })
+            )
+        });
+        self.saving = Some(progress.count_to(answers.count() as u64));
         let saved = self.save_edits(edits, now);
         self.saving = None;
         saved
@@ -185,6 +193,7 @@ impl Replica {
                 }
             }
             replica.check_number_of_people(&overfull)?;
+            replica.count_saved(0)?;
             // An edit that was sealed meanwhile precedes one of the other envelopes in its log.
             envelopes.retain(|id| replica.is_unsent(id) || replica.state.index.contains(id));
             Ok(envelopes)

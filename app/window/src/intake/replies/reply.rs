@@ -26,6 +26,7 @@ use super::{
 };
 use crate::{
     files,
+    page::long_list::{LongList, RowNeed},
     theme::{self, icon},
     widgets::{Button, field, layout, picker, popup, text},
 };
@@ -386,15 +387,18 @@ fn draw_answers(
         let questions = framework.questions();
         rows.sort_by_cached_key(|row| questions.iter().position(|it| it.id == row.answer.question));
     }
-    for row in rows {
-        let Some(question) = framework.node(&row.answer.question) else { continue };
-        let answer =
-            layout::keyed(ui, &question.id, |ui| AnswerRow { framework, question, row }.ui(ui))
-                .inner;
-        if answer != row.answer {
-            edited.set_answer(answer);
+    LongList::show(ui, "answers", rows.len(), |ui, list| {
+        for row in rows {
+            list.row(ui, RowNeed::InView, |ui| {
+                let Some(question) = framework.node(&row.answer.question) else { return };
+                let draw = |ui: &mut Ui| AnswerRow { framework, question, row }.ui(ui);
+                let answer = layout::keyed(ui, &question.id, draw).inner;
+                if answer != row.answer {
+                    edited.set_answer(answer);
+                }
+            });
         }
-    }
+    });
     // Words such as “2 on both” are answers that only the user can place.
     if !folding.shows_all_questions && !previewed.blank_rows.is_empty() {
         let link = |ui: &mut Ui| {

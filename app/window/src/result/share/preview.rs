@@ -6,8 +6,11 @@ use egui::{
     Align2, Color32, ColorImage, Context, Image, Role, ScrollArea, Sense, TextStyle, TextureHandle,
     TextureOptions, Ui, WidgetInfo, vec2,
 };
+use muster_base::progress::WorkProgress;
 use muster_core::text::i18n::tr;
-use muster_report::{ReportFormat, ReportKind, preview::ReportPreview, profile::ProfileFile};
+use muster_report::{
+    ReportFormat, ReportKind, preview::ReportPreview, profile::ProfileFile, share::ShareReport,
+};
 
 use super::data::{ReportForm, ReportInput};
 use crate::{
@@ -32,6 +35,13 @@ pub(in crate::result) struct PagePreview {
     /// The kind of file that `index` refers to.
     kind: Option<ReportKind>,
     index: usize,
+    progress: WorkProgress,
+}
+
+impl Drop for PagePreview {
+    fn drop(&mut self) {
+        self.progress.cancel();
+    }
 }
 
 struct Picture {
@@ -87,8 +97,9 @@ impl PagePreview {
     }
 
     pub(super) fn ui(&mut self, ui: &mut Ui, input: &ReportInput, form: &ReportForm) {
-        if self.kind.replace(form.kind) != Some(form.kind) {
-            self.index = 0;
+        if self.kind != Some(form.kind) {
+            *self = Self::default();
+            self.kind = Some(form.kind);
         }
         self.request_picture(ui.ctx(), input, form);
         let latest = self.picture.latest().filter(|((drawn, drawn_form, _), _)| {
@@ -151,8 +162,10 @@ impl PagePreview {
             .latest()
             .filter(|((drawn, drawn_form, _), _)| (drawn, drawn_form) == (&input, &form));
         let known = same.and_then(|(_, it)| Some(Arc::clone(&it.as_ref().as_ref().ok()?.layout)));
+        let progress = self.progress.clone();
         self.picture.update(ctx, key, move || {
-            let typeset = || input.into_case(&form).lay_out().map(Arc::new);
+            let typeset =
+                || ShareReport { progress, ..input.into_case(&form) }.lay_out().map(Arc::new);
             let layout = known.map_or_else(typeset, Ok).map_err(|err| case_advice(err).headline)?;
             draw_page(&own_ctx, layout, index)
         });
