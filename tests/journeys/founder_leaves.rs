@@ -240,7 +240,7 @@ fn a_client_takes_over_from_a_consultant_by_file() {
 
     let mut tom = team.start("Tom");
     tom.choose_file("Open a file", &file);
-    tom.sees("restore the organisation from this file");
+    tom.sees("their successor uses this file");
     tom.click("Use the recovery code");
     tom.type_into("Recovery code", &code);
     tom.type_into("Your own name", "Tom");

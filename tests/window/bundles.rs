@@ -196,7 +196,7 @@ fn other_files_and_bundles_of_unknown_workspaces_are_refused_without_a_request()
     let (_folder, path) = write_bundle(fake_node::workspace_id(9));
     drop_file(&mut window, &path);
     wait_for(&mut window, "This organisation isn't on this computer yet");
-    assert!(shows_text(&window, "Is this a new computer? Reply to the email"));
+    assert!(shows_text(&window, "On a new computer, reply to the email"));
     press(&mut window, "Close");
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("holiday.bundle");

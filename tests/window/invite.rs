@@ -87,6 +87,7 @@ pub(super) fn invite(workspace: &Workspace, id: InviteId) -> Invite {
         exceeded: false,
         name: "Tom".to_owned(),
         by: workspace.me.unwrap(),
+        made_on: workspace.device,
     }
 }
 

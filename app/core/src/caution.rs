@@ -164,6 +164,10 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::ChangesMissing => {
             Advice::new(tr!("caution-changes-missing"), tr!("caution-changes-missing-means"))
         }
+        Caution::EndsInvitations(names) => Advice::new(
+            tr!("caution-ends-invitations", n = names.len(), names = labels::join_names(names)),
+            tr!("caution-ends-invitations-means"),
+        ),
         Caution::ThisDevice => Advice::new(tr!("caution-this-device"), ""),
         Caution::LastDevice(member) => members::last_device(workspace, *member),
         Caution::UnverifiedDevice(device) => members::unverified_device(workspace, *device),

@@ -458,12 +458,16 @@ impl Wording<'_> {
     }
 
     /// Returns whether the question has answers, and the level at `position` is above or below all
-    /// of them.
+    /// of them, or is only their median.
     fn is_outside_answers(&self, position: usize) -> bool {
         let Some((rated, standing)) = self.rating else { return false };
         let mut chosen = self.chosen_positions();
         if chosen.is_empty() {
             return false;
+        }
+        let outcome = rated.outcome.questions.get(&standing.question.id);
+        if position == standing.position().0 && outcome.is_some_and(|it| !it.how.is_agreed()) {
+            return !chosen.contains(&position);
         }
         // An agreement that lasts still describes the subject if some of its people are silent now.
         let earlier = rated.review.levels_behind_earlier_agreement(&standing.question.id);

@@ -60,6 +60,8 @@ use crate::{
 /// Days before the due date from which people are reminded, and days that they get after the last
 /// email.
 const NOTICE_DAYS: i64 = 3;
+/// Days before its date from which the next review is offered.
+const REVIEW_NOTICE_DAYS: i64 = 14;
 
 /// The one thing that the user should do next.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -616,7 +618,9 @@ impl Site<'_> {
         }
         // The plan goes on with the review that followed.
         let Some(next) = workspace.next_review(review, self.today) else { return NextStep::Share };
-        if (review.is_imported() || next.days <= 0) && self.may(Permission::OpenReview) {
+        if (review.is_imported() || next.days <= REVIEW_NOTICE_DAYS)
+            && self.may(Permission::OpenReview)
+        {
             return NextStep::StartNextReview;
         }
         let plan = PlanView::new(workspace, review, self.today);

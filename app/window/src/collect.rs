@@ -174,10 +174,10 @@ pub fn ui(
         }
         let is_long = page.rows.len() > people_table::MAX_WITHOUT_FILTER;
         if is_long {
+            text::optional(ui, text::muted, &page.unassigned);
             draw_reply_hint(ui, cx, &page, &mut chosen);
         }
         people_table::ui(ui, cx, &page, &mut chosen);
-        ui.add_space(theme::S);
         draw_remarks(ui, cx, &page);
         ui.add_space(theme::S);
         if !is_long {
@@ -201,9 +201,12 @@ pub fn ui(
 
 /// Draws the links and sentences below the table. A facilitator usually has none.
 fn draw_remarks(ui: &mut Ui, cx: &mut PageContext<'_, PageState>, page: &CollectPage) {
+    ui.add_space(theme::S);
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now: cx.now };
-    text::optional(ui, text::muted, &page.unassigned);
+    if page.rows.len() <= people_table::MAX_WITHOUT_FILTER {
+        text::optional(ui, text::muted, &page.unassigned);
+    }
     let mut wanted = vec![Remedy::Correct, Remedy::DiscardCorrection];
     if review.phase() == Phase::Finished && synced.workspace.is_alone() {
         // The user came here to assess with others, whom a finished review can't ask.

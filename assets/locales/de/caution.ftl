@@ -57,6 +57,11 @@ caution-excluded = Die Antworten von { $name } zählen dann in { $reviews } nich
 caution-excluded-means = Der vollständige Bericht weist darauf hin.
 caution-revocation = „{ $device }“ von { $name } erhält nichts Neues mehr, behält aber, was es schon hat
 caution-revocation-means = Seine hier eingetroffenen Änderungen zählen weiter. Für einen erneuten Beitritt braucht es eine neue Einladung.
+caution-ends-invitations = { $n ->
+    [one] Damit wird auch die Einladung für { $names } zurückgezogen
+   *[other] Damit werden auch die Einladungen für { $names } zurückgezogen
+}
+caution-ends-invitations-means = Nehmen Sie zuerst auf, wer schon wartet, und laden Sie die anderen danach erneut ein.
 caution-this-device = Dieses Gerät verwenden Sie gerade
 caution-changes-missing = Einige Änderungen sind auf diesem Gerät noch nicht angekommen
 caution-changes-missing-means = Stammen sie von einem Gerät, das entfernt wird, zählen sie und seine späteren Änderungen nicht. Sicherer ist es, auf sie zu warten.

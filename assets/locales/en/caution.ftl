@@ -58,6 +58,11 @@ caution-excluded = { $name }’s answers will no longer count in { $reviews }
 caution-excluded-means = The full report will say so.
 caution-revocation = “{ $device }” of { $name } gets nothing new, but keeps what it already has
 caution-revocation-means = Changes already received from it still count. To join again, it needs a new invitation.
+caution-ends-invitations = { $n ->
+    [one] This also withdraws the invitation for { $names }
+   *[other] This also withdraws the invitations for { $names }
+}
+caution-ends-invitations-means = Accept whoever is waiting first, and invite the others again afterwards.
 caution-this-device = This is the device you are using
 caution-changes-missing = Some changes haven't arrived on this device
 caution-changes-missing-means = If a device that you remove wrote them, they and its later changes won't count. It is safer to wait for them.

@@ -109,6 +109,21 @@ fn answers_of_a_lost_laptop_count_beside_those_of_its_replacement() {
 }
 
 #[test]
+fn removing_a_device_or_its_user_names_the_invitations_that_end() {
+    let team = Team::new(&["--blind"]);
+    let Team { ana, ben, .. } = &team;
+    ana.promote(&["Ben"]);
+    ben.sync_with(ana);
+    ben.invite(&["Dora", "--dimensions", "staffing"]);
+    ben.sync_with(ana);
+    ana.invite(&["Emil", "--dimensions", "staffing"]);
+    for target in [&["--device", &ana.laptop_id("Ben")][..], &["Ben"]] {
+        let asked = ana.run(&[&["--offline", "member", "remove"], target].concat()).err;
+        assert!(asked.contains("withdraws the invitation for Dora"), "{asked}");
+    }
+}
+
+#[test]
 fn answers_that_the_revoking_device_lacked_count_once_accepted() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;

@@ -404,3 +404,18 @@ fn a_reason_for_an_exclusion_does_not_justify_a_control_that_a_check_shows_to_ap
     ana.ok(&["check", "A.8.10", "implemented", "--document", "Read the schedule"]);
     assert!(!ana.ok(&["report", "-", "--full"]).contains("We keep no data"));
 }
+
+#[test]
+fn a_median_that_nobody_chose_is_not_printed_as_reported() {
+    let (_folder, ana) = crate::support::devices::start_review("five-dimensions");
+    ana.ok(&["member", "add", "Raj", "--dimensions", "technology"]);
+    for (question, low) in [("T5", "1"), ("T6", "2")] {
+        ana.ok(&["answer", question, low, "--for", "Raj"]);
+        ana.ok(&["answer", question, "3"]);
+    }
+    ana.ok(&["send", "--yes"]);
+    ana.ok(&["review", "end", "--yes"]);
+    let report = ana.ok(&["report", "-", "--full"]);
+    assert!(!report.contains("Backups run, but") && !report.contains("Reported as"), "{report}");
+    assert!(report.contains("Rated as level 2") && report.contains("Reported: "), "{report}");
+}

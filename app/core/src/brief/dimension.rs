@@ -236,10 +236,9 @@ impl<'a> Describer<'a> {
         }
         // A level's description fits only if someone chose it, and a reply needs its question.
         let chosen = review.chosen_levels(id);
-        let level = standing.level().filter(|level| {
-            !framework.has_replies_as_levels()
-                && chosen.values().flatten().any(|it| *it == level.id)
-        });
+        let level = standing.level().filter(|it| chosen.values().flatten().any(|id| *id == it.id));
+        let is_chosen = level.is_some();
+        let level = level.filter(|_| !framework.has_replies_as_levels());
         let anchor = level.and_then(|it| levels::own_anchor(framework, standing.question, &it.id));
         let reason = self.workspace.printable_reason(review, id);
         let text = labels::with_full_stop(reason.or(anchor).unwrap_or_default());
@@ -251,6 +250,9 @@ impl<'a> Describer<'a> {
             (false, false) => tr!("brief-reported-that", text = text),
             (true, true) => {
                 tr!("brief-agreed-as", level = levels::name_level(self.now, standing))
+            }
+            (false, true) if !is_chosen => {
+                tr!("brief-rated-as", level = levels::name_level(self.now, standing))
             }
             (false, true) => {
                 tr!("brief-reported-as", level = levels::name_level(self.now, standing))

@@ -485,6 +485,8 @@ impl PageSource<'_> {
             PageEntry {
                 name: match (is_step, seen) {
                     (true, _) => text.clone(),
+                    // Another finding has the same name.
+                    (false, Some(_)) if !is_only && !is_named => text.clone(),
                     (false, Some(_)) => tr!("board-fixed-retested", title = name),
                     (false, None) => name,
                 },

@@ -47,5 +47,5 @@ fn one_line(text: &str) -> String {
         return line;
     }
     let short: String = line.chars().take(action::MAX_TITLE - 1).collect();
-    format!("{}…", short.trim_end())
+    format!("{}…", short.rsplit_once(' ').map_or(&*short, |(words, _)| words))
 }

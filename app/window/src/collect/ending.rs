@@ -102,7 +102,7 @@ fn draw_end_dialog(
     }
 }
 
-/// Says so if everyone is done. Returns warnings about those whom the cautions of the reveal don't
+/// Says so if questions are unassigned, or else if everyone is done. Returns warnings about those whom the cautions of the reveal don't
 /// know of.
 fn draw_participation(
     ui: &mut Ui,
@@ -113,7 +113,9 @@ fn draw_participation(
 ) -> Vec<Advice> {
     let done = page.rows.iter().filter(|it| it.stage == Stage::Done).count();
     let missing: Vec<_> = page.rows.iter().filter(|it| it.stage.is_missing()).collect();
-    if missing.is_empty() {
+    if !page.unassigned.is_empty() {
+        text::body(ui, &page.unassigned);
+    } else if missing.is_empty() {
         text::body(ui, &tr!("collect-are-done", n = done, total = done));
     }
     let quorum = cx.framework().and_then(|it| usize::try_from(it.pack().respondents.quorum).ok());

@@ -45,7 +45,7 @@ pub fn segmented(
         ui.spacing_mut().item_spacing = Vec2::splat(2.0);
         let draw_segments = |ui: &mut Ui| {
             for (index, option) in in_order {
-                if draw_segment(ui, option, (chosen == Some(index)).into()).clicked() {
+                if draw_segment(ui, option, chosen.map(|it| it == index)).clicked() {
                     pressed = Some(index);
                 }
             }
@@ -67,14 +67,15 @@ fn segment_width(ui: &Ui, text: &str) -> f32 {
     2.0f32.mul_add(theme::M, galley.size().x)
 }
 
-fn draw_segment(ui: &mut Ui, text: &str, on: ToggleState) -> Response {
+/// While none is chosen, all look like buttons.
+fn draw_segment(ui: &mut Ui, text: &str, is_chosen: Option<bool>) -> Response {
     let colors = theme::colors(ui);
-    let on = on.is_on();
+    let (on, is_raised) = (is_chosen == Some(true), is_chosen != Some(false));
     let galley = paint::line(ui, text, egui::TextStyle::Small, f32::INFINITY);
     let size = Vec2::new(galley.size().x + 2.0 * theme::M, 24.0);
     let (rect, response) = ui.allocate_exact_size(size, Sense::click());
-    let ink = if on { colors.ink } else { colors.muted };
-    if on {
+    let ink = if is_raised { colors.ink } else { colors.muted };
+    if is_raised {
         let stroke = Stroke::new(1.0, colors.edge);
         ui.painter().rect(rect, paint::corner(), colors.card, stroke, StrokeKind::Inside);
     } else if response.hovered() {

@@ -67,6 +67,8 @@ pub struct Invite {
     pub name: String,
     /// The member who invited.
     pub by: MemberId,
+    /// The device that made it. Removing that revokes it.
+    pub made_on: DeviceId,
 }
 
 /// Reason why an invitation can't be used any more, even with a facilitator's consent.

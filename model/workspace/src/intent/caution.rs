@@ -131,6 +131,8 @@ pub enum Caution {
     OtherResult(ReviewId),
     /// The device is revoked for good.
     Revocation(DeviceId),
+    /// The invitations of these people end with the device that made them.
+    EndsInvitations(Vec<String>),
     /// The revoked device is the one in use.
     ThisDevice,
     /// The revoked device is the last one of this member.

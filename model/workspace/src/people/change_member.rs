@@ -2,9 +2,10 @@
 
 use muster_base::ids::MemberId;
 
+use super::change_device::ended_invitations;
 use crate::{
     content::edit::Edit,
-    control::{Member, op::Role},
+    control::{Invite, Member, op::Role},
     intent::{Caution, Changeset, Intent, IntentContext},
     rights::{Permission, refusal::Refusal},
     snapshot::Workspace,
@@ -95,6 +96,8 @@ impl Intent for RemoveMember {
         };
         if is_present {
             cautions.extend(owner_caution(workspace, member));
+            let is_for_others = |it: &Invite| it.by == id && it.member != Some(id);
+            cautions.extend(ended_invitations(context, is_for_others));
             cautions.extend(workspace.lacks_changes().then_some(Caution::ChangesMissing));
         }
         Ok(Changeset::new(context, vec![edit]).with_cautions(cautions))

@@ -176,9 +176,11 @@ impl Workspace {
     }
 
     /// Returns the workspace with the list that `review` was signed with, and today's texts; `None`
-    /// unless a later review is finished. Its Result shows that.
+    /// unless a later review is finished, or follows an imported one. Its Result shows that.
     pub fn with_signed_list(&self, review: &Review) -> Option<Self> {
-        if review.phase() != Phase::Finished || !self.is_overtaken(review) {
+        let is_past = self.is_overtaken(review)
+            || review.is_imported() && self.review_after(review).is_some();
+        if review.phase() != Phase::Finished || !is_past {
             return None;
         }
         let mut workspace = self
@@ -196,6 +198,7 @@ impl Workspace {
     #[must_use]
     pub fn with_follow_ups(&self, edits: &[Edit]) -> Self {
         let mut workspace = self.clone();
+        workspace.news.last_heard.clear();
         for edit in edits {
             let Edit::FollowUp { assessment, entries } = edit else { continue };
             let stored =

@@ -77,7 +77,7 @@ impl Standing {
                     }
                     EarlierSource::OtherPeople => tr!("board-was-other-people", value = before),
                     EarlierSource::BeforeJudgements => {
-                        tr!("board-was-before-judgements", value = before)
+                        tr!("board-was-before-judgements", value = before, last = previous)
                     }
                     EarlierSource::Review => tr!("board-was-in", value = before, last = previous),
                 },

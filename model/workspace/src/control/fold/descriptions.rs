@@ -250,7 +250,7 @@ impl EventDescriber<'_> {
             }
             None if card.recorder.is_some() => EventKind::RecordsFor(single_line(name)),
             Some(member) => {
-                let inviter = self.control.invited_by.get(&invite).map(|(_, device)| device);
+                let inviter = self.control.invites.get(&invite).map(|it| &it.made_on);
                 match inviter.and_then(|it| self.control.user_of(it)) {
                     Some(by) if by != member => EventKind::AdmittedDevice {
                         by: self.member_name(by),

@@ -67,7 +67,7 @@ impl ControlState {
     /// a decision.
     pub fn invitation_end(&self, invite: InviteId, now: Timestamp) -> Option<InvitationEnd> {
         let invite = self.invites.get(&invite)?;
-        let (made, _) = self.invited_by.get(&invite.id)?;
+        let made = self.invited_by.get(&invite.id)?;
         // Whether `op` follows the invitation in the order of the fold. Timestamps are unverified.
         let is_later = |op: EnvelopeId| {
             self.log.iter().rev().take_while(|it| it.op != *made).any(|it| it.op == op)
@@ -166,9 +166,7 @@ impl ControlState {
         name: &str,
         now: Timestamp,
     ) -> bool {
-        let is_made_here = |it: &Invite| {
-            self.invited_by.get(&it.id).is_some_and(|&(_, inviter)| inviter == device)
-        };
+        let is_made_here = |it: &Invite| it.made_on == device;
         let is_usable = |it: &&Invite| it.is_open() && now < it.expires;
         let Some(invite) = self.invites.get(&invite).filter(|it| is_made_here(it) && is_usable(it))
         else {

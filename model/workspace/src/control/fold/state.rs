@@ -97,8 +97,8 @@ pub struct ControlState {
     /// Invitations that only admitted a guest, whose answers the inviter records. They have no
     /// ticket.
     pub guest_invites: BTreeSet<InviteId>,
-    /// For each invitation: the operation and the device that created it.
-    pub(super) invited_by: BTreeMap<InviteId, (EnvelopeId, DeviceId)>,
+    /// For each invitation: the operation that created it.
+    pub(super) invited_by: BTreeMap<InviteId, EnvelopeId>,
     /// All invitations, in the order of the history.
     pub(super) invite_order: Vec<InviteId>,
     /// The first operation that revoked each invitation.

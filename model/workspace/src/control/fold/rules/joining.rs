@@ -98,6 +98,7 @@ impl PendingOperation<'_> {
             exceeded: false,
             name: single_line_or_empty(name),
             by: author.member,
+            made_on: self.entry.author,
         };
         if *expires == Invite::WHILE_COLLECTING {
             let collecting = self.control.reviews.values().filter(|review| {
@@ -111,7 +112,7 @@ impl PendingOperation<'_> {
         }
         self.control.invites.insert(*invite, invited);
         self.control.invite_order.push(*invite);
-        self.control.invited_by.insert(*invite, (self.id, self.entry.author));
+        self.control.invited_by.insert(*invite, self.id);
         Ok(())
     }
 
@@ -171,9 +172,7 @@ impl PendingOperation<'_> {
             {
                 return Err(RejectReason::NotTheirInvite);
             }
-            let (_, inviter) =
-                *self.control.invited_by.get(id).ok_or(RejectReason::NoSuchInvite)?;
-            self.add_further_device(card, member, inviter)?;
+            self.add_further_device(card, member, invite.made_on)?;
         } else {
             let member = self.add_member(card, name, invite.role)?;
             if invite.role >= Role::Respondent {
@@ -283,7 +282,7 @@ impl PendingOperation<'_> {
     /// Returns the invitation `id`, if the author had seen it and `device` was never admitted.
     fn invite_for(&self, id: InviteId, device: DeviceId) -> Result<&Invite, RejectReason> {
         let invite = self.control.invites.get(&id).ok_or(RejectReason::NoSuchInvite)?;
-        let (made, _) = *self.control.invited_by.get(&id).ok_or(RejectReason::NoSuchInvite)?;
+        let made = *self.control.invited_by.get(&id).ok_or(RejectReason::NoSuchInvite)?;
         if !self.follows_from(self.id, made) {
             Err(RejectReason::InviteUnseen)
         } else if self.control.devices.contains_key(&device) {

@@ -9,9 +9,7 @@
 //! and rejects it as [`RejectReason::Circular`]. That reason remains in the final log only if the
 //! readings never settle.
 
-use std::collections::BTreeSet;
-
-use muster_base::ids::{EnvelopeId, InviteId, MemberId, ReviewId};
+use muster_base::ids::{EnvelopeId, MemberId, ReviewId};
 
 use super::{OperationAuthor, PendingOperation, RejectReason};
 use crate::control::{
@@ -203,10 +201,7 @@ impl PendingOperation<'_> {
         let former =
             FormerDevice { member, card: card.clone(), cutoffs: vec![heads], removal_op: self.id };
         self.control.former.insert(device, former);
-        let made_there =
-            self.control.invited_by.iter().filter(|(_, (_, inviter))| *inviter == device);
-        let made_there: BTreeSet<InviteId> = made_there.map(|(id, _)| *id).collect();
-        self.revoke_invites(|it| made_there.contains(&it.id));
+        self.revoke_invites(|it| it.made_on == device);
     }
 
     /// Revokes the invitations that `is_selected` selects, and drops the requests that may no
