@@ -18,7 +18,7 @@ use crate::support::{
     window_steps::comments,
 };
 
-const VERSIONS: &[&str] = &["0.3.0", "0.4.0", "0.5.0"];
+const VERSIONS: &[&str] = &["0.3.0", "0.4.0", "0.5.0", "0.6.0"];
 
 /// A copy of the golden data of one version.
 struct Golden {
@@ -334,6 +334,22 @@ fn the_organisation_with_every_operation_is_restored() {
             ["operations.muster-bundle", "operations-code.txt"].map(|it| golden.path(it));
         offline(&olga, &["restore", &file, "--code", &code, "--me", "Olga"]);
         assert_eq!(offline(&olga, &["verify"])["report"]["signatures"], 2);
+    }
+}
+
+#[test]
+fn a_signed_report_and_its_update_keep_their_checks_and_texts() {
+    let golden = Golden::copy("0.6.0");
+    let nora = golden.new_device();
+    let [file, code] =
+        ["engagement.muster-bundle", "engagement-code.txt"].map(|it| golden.path(it));
+    offline(&nora, &["restore", &file, "--code", &code, "--me", "Nora"]);
+    for (version, has_retest) in [("--signed-version", false), ("--update", true)] {
+        let report = nora.ok(&["--offline", "report", "-", "--full", version, "1"]);
+        for words in ["tape was blank", "log is complete", "sold in June", "days at the mill"] {
+            assert!(report.contains(words), "{version}, {words}: {report}");
+        }
+        assert_eq!(report.contains("The new tape restores."), has_retest, "{report}");
     }
 }
 

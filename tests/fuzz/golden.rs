@@ -20,7 +20,7 @@ use muster_sync::{
 
 /// The golden data that all targets and their seeds come from. It has to be in the format that
 /// Muster writes today.
-const GOLDEN: &str = "../golden/0.5.0";
+const GOLDEN: &str = "../golden/0.6.0";
 
 /// A time on the day after the data was made.
 pub const NOW: Timestamp = Timestamp(1_768_557_600_000);

@@ -121,7 +121,7 @@ ana check T5 3 --tested "The restore took a day."
 ana finding add "The gate is open at night" --severity high --observed "Seen twice."
 ana review finish --yes
 ana review correct --reason "A test had the wrong level."
-ana check T5 4 --tested "The restore took an hour."
+ana check T5 4 --retest --tested "The restore took an hour."
 ana review finish --note "Read and discussed." --yes
 ana member erase Gustav --yes
 ana verify --my-code --json | field issuer_code > out/issuer-code.txt
@@ -229,6 +229,27 @@ olga resolve owners --decline --yes
 olga org recovery-code out/operations-code.txt --yes
 olga export out/operations.muster-bundle
 
+# A consultant's engagement, with a signed report and an update.
+nora() { as nora "$@"; }
+nora init Engagement --me Nora --review Audit --device test-nora
+nora org recovery-code out/engagement-code.txt
+printf 'question,level\n' > levels.csv
+printf '%s,3\n' L{1..9} S{1..9} P{1..10} T{1..10} M{1..8} >> levels.csv
+nora import levels.csv --yes
+nora send --yes
+nora review end --yes
+nora check T5 1 --tested "The tape was blank." --file minutes.txt
+nora check T5 4 --also --document "The restore log is complete."
+nora finding add "The yard has no fence" --severity low --observed "Seen from the road."
+nora finding edit 2 --state accepted --reason "The yard is sold in June." --until 2026-06-30
+printf '# Scope of our visit\n\nTwo days at the mill.\n' > sections.md
+nora review edit --sections sections.md
+nora action add "Replace the tapes" --finding 1 --owner Nora --due 2026-03-31
+nora review finish --yes
+nora finding edit T5 --state fixed --retest 4 --seen "The new tape restores."
+nora report update.md --full
+nora export out/engagement.muster-bundle
+
 # The demo has routines, and a review that is old enough to stay unread.
 DONT_FAKE_MONOTONIC=1 faketime -m -f "$offset" "$program" demo --dir demo --no-window
 as demo/mara org recovery-code out/demo-code.txt --yes
@@ -238,7 +259,7 @@ as demo/mara export out/demo.muster-bundle
 rm -rf out/data/workspaces/*/log.sqlite-shm out/data/diagnostics*.log
 find out -empty -delete
 sed -i '1a # TEST KEY. It is published with the source of Muster, and protects nothing.' out/data/workspaces/*/key
-echo '# TEST CODE. It is published with the source of Muster, and protects nothing.' | tee -a out/{recovery,handover,operations,demo}-code.txt
+echo '# TEST CODE. It is published with the source of Muster, and protects nothing.' | tee -a out/{recovery,handover,operations,engagement,demo}-code.txt
 rm -rf "$golden"
 cp -r out "$golden"
 echo "wrote tests/golden/$version"
