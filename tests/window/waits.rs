@@ -76,7 +76,7 @@ fn a_file_that_takes_long_to_read_is_named_and_can_be_cancelled() {
         let (finish, finished) = mpsc::sync_channel(1);
         let path = || Some("answers.xlsx".into());
         let mut task = files::read_with(&window.ctx, path, move |_| Ok(finished.recv().unwrap()));
-        wait_for(&mut window, "Reading answers.xlsx…");
+        wait_until(&mut window, |it| shows_text(it, "Reading answers.xlsx…"));
         if cancels {
             press(&mut window, "Cancel");
             assert!(!shows_text(&window, "Reading"));

@@ -13,7 +13,7 @@ use muster_base::{
 };
 use muster_model::{
     content::{
-        action::{ActionEntry, AddressedFinding, MAX_TITLE},
+        action::{ActionEntry, AddressedFinding},
         check::CheckOutcome,
         finding::FindingState,
     },
@@ -281,7 +281,7 @@ impl Wording<'_> {
                 .map_or_default(|(rated, standing)| self.describe_rating(rated, standing)),
             level: rated_level.or(checked_level).unwrap_or_default(),
             consequence: finding.consequence.clone(),
-            fix: fix.chars().take(MAX_TITLE).collect(),
+            fix: crate::plan::action_title::fit_title(&fix),
             next_step,
             response: finding.response.clone(),
             note: self.note(),

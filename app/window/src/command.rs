@@ -81,6 +81,8 @@ pub enum Effect {
     /// Shows a message with a headline and a remedy about the file that was saved at this path, and
     /// offers to open it.
     ShowSavedFile(PathBuf, String, String),
+    /// Lets the latest message stay until the user closes it.
+    KeepMessage,
     /// Opens a file in the program that the desktop uses for it.
     OpenFile(PathBuf),
     /// Shows a file in the file manager.

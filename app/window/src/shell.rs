@@ -276,7 +276,7 @@ fn overdue_task(ctx: &egui::Context, cx: &ShellContext<'_>) -> Option<Arc<LongTa
         ctx.request_repaint_after(feedback::PROGRESS_PACE);
     }
     tasks.extend(cx.state.oldest_change.clone().filter(|it| it.progress.percent().is_some()));
-    tasks.into_iter().find(|it| it.is_overdue(cx.now))
+    tasks.into_iter().find(|it| it.seconds(cx.now) > 0)
 }
 
 /// Draws the messages at the edge of the window and performs the actions that were clicked in them.
@@ -290,8 +290,10 @@ fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let folder = [show_folder];
     let undo = [WindowCommand::Undo.label().title];
     let task = overdue_task(ui.ctx(), cx);
-    let percent = task.as_ref().and_then(|it| it.progress.percent()).filter(|it| *it > 0);
-    let percent = percent.map_or_default(|it| tr!("widgets-percent-done", n = it));
+    let percent = task.as_ref().map_or_default(|task| match task.progress.percent() {
+        Some(n @ 1..) => tr!("widgets-percent-done", n = n),
+        _ => tr!("widgets-seconds-waited", n = task.seconds(cx.now)),
+    });
     let cancel = [tr!("widgets-cancel")];
     let waiting = task.as_ref().map(|it| {
         let (headline, remedy, offers): (&str, &str, &[&str]) = if it.progress.is_cancelled() {

@@ -2,6 +2,7 @@
 
 widgets-cancel = Abbrechen
 widgets-percent-done = { $n } %
+widgets-seconds-waited = { $n } s
 widgets-more = { $n } weitere anzeigen
 widgets-fewer = Weniger anzeigen
 widgets-hide-details = Details ausblenden

@@ -2,6 +2,7 @@
 
 widgets-cancel = Cancel
 widgets-percent-done = { $n }%
+widgets-seconds-waited = { $n } s
 widgets-more = Show { $n } more
 widgets-fewer = Show fewer
 widgets-hide-details = Hide the details

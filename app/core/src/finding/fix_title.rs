@@ -7,7 +7,6 @@
 use std::{collections::BTreeMap, sync::LazyLock};
 
 use muster_base::ids::{NodeId, OptionId};
-use muster_model::content::action::MAX_TITLE;
 use muster_scoring::framework::{Framework, LocalizedText, Node};
 
 use super::levels::advice_at;
@@ -63,7 +62,7 @@ pub fn suggest_fix(framework: &Framework, question: &Node, level: &OptionId) -> 
 
 /// Returns a title made from the first sentence of `text`.
 pub(crate) fn title_from(text: &str) -> String {
-    first_sentence(text).chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect()
+    crate::plan::action_title::fit_title(&first_sentence(text).replace(char::is_control, ""))
 }
 
 /// Returns the first sentence of `text`, without its full stop. Abbreviations such as “Dr.” or

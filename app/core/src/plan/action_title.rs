@@ -20,7 +20,7 @@ pub fn suggest_title(
     origin: &ActionOrigin,
 ) -> String {
     let about = |verb: &str, node| format!("{verb}: {}", labels::node_title(framework, node));
-    one_line(&match origin {
+    fit_title(&match origin {
         ActionOrigin::Gap(node) => {
             let advice = review.and_then(|it| framework_advice(framework, it, node));
             advice.unwrap_or_else(|| about(tr!("plan-close-gap"), node))
@@ -41,7 +41,7 @@ fn framework_advice(framework: &Framework, review: &Review, question: &NodeId) -
 }
 
 /// Returns `text` on one line, cut to the maximum length of a title.
-fn one_line(text: &str) -> String {
+pub(crate) fn fit_title(text: &str) -> String {
     let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
     if line.chars().count() <= action::MAX_TITLE {
         return line;

@@ -59,6 +59,7 @@ impl App {
             Effect::ShowSavedFile(path, headline, remedy) => {
                 self.state.toasts.show_saved_file(path, &headline, &remedy, now);
             }
+            Effect::KeepMessage => self.state.toasts.keep_latest(),
             Effect::OpenFile(path) => self.file_launches.push(files::launch_file(ctx, path)),
             Effect::ShowInFolder(path) => self.file_launches.push(files::show_in_folder(ctx, path)),
             Effect::SetBackground(consent) => self.set_background(consent, now),

@@ -268,12 +268,12 @@ fn check_path(kind: &PathKind, path: &Path) -> PathCheck {
     match kind {
         PathKind::File if path.is_file() => PathCheck::Usable,
         PathKind::Files if path.exists() => PathCheck::Usable,
+        PathKind::File | PathKind::NewFile(_) if path.is_dir() => {
+            PathCheck::Unusable(tr!("files-is-folder", path = name))
+        }
         PathKind::File | PathKind::Files => PathCheck::Unusable(tr!("files-no-file", path = name)),
         PathKind::Folder if path.is_dir() => PathCheck::Usable,
         PathKind::Folder => PathCheck::Unusable(tr!("files-no-folder", path = name)),
-        PathKind::NewFile(_) if path.is_dir() => {
-            PathCheck::Unusable(tr!("files-is-folder", path = name))
-        }
         PathKind::NewFile(_) if path.exists() => PathCheck::Exists,
         PathKind::NewFile(_) if path.parent().is_some_and(Path::is_dir) => PathCheck::Usable,
         PathKind::NewFile(_) => {

@@ -108,8 +108,10 @@ impl<C: UseCase> AnyCase for RunningCase<C> {
             WaitingPage::Facts(page) => page.respond(result.map(|it| it.facts)) && has_failed,
             WaitingPage::Outcome(page) => page.respond(result),
         };
-        if !is_shown_by_page {
-            cx.effects.extend(message);
+        if let Some(message) = message.filter(|_| !is_shown_by_page) {
+            cx.push_effect(message);
+            // The user may have looked away.
+            cx.effects.extend(self.shown.map(|_| Effect::KeepMessage));
         }
         None
     }

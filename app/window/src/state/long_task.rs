@@ -6,8 +6,6 @@ use std::sync::{Arc, OnceLock, Weak};
 use egui::{Context, Id};
 use muster_base::{progress::WorkProgress, time::Timestamp};
 
-const PATIENCE_MS: u64 = 1000;
-
 /// Work that hasn't ended.
 #[derive(Debug)]
 pub struct LongTask {
@@ -37,8 +35,8 @@ impl LongTask {
         ctx.data(|it| it.get_temp::<Weak<Self>>(Id::NULL))?.upgrade()
     }
 
-    /// Returns whether the user has waited for it long enough to be told.
-    pub(crate) fn is_overdue(&self, now: Timestamp) -> bool {
-        now >= self.began.get_or_init(|| now).plus_millis(PATIENCE_MS)
+    /// Returns the whole seconds that the user has waited for it.
+    pub(crate) fn seconds(&self, now: Timestamp) -> u64 {
+        now.0.saturating_sub(self.began.get_or_init(|| now).0) / 1000
     }
 }

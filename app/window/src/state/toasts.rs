@@ -93,6 +93,13 @@ impl ToastList {
         self.add(ToastKind::Done, Advice::new(headline, remedy), ToastOffer::File(path), now);
     }
 
+    /// Lets the latest message stay until the user closes it.
+    pub fn keep_latest(&mut self) {
+        if let Some(latest) = self.messages.last_mut() {
+            latest.until = None;
+        }
+    }
+
     /// Shows a message about the last change, and offers to undo it. The next change closes the
     /// message.
     pub fn show_undoable(&mut self, headline: &str, remedy: &str, now: f64) {

@@ -361,6 +361,8 @@ fn draw_people(ui: &mut Ui, workspace: &Workspace, edited: &mut ReceivedResponse
     for person in people {
         if picker::list_entry(ui, edited.respondent == Some(person.id), &person.name).clicked() {
             edited.assign_to(person.id);
+            // The user knows their own words.
+            edited.context.is_read |= !person.guest;
         }
     }
 }
