@@ -208,7 +208,8 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, PageState>) {
             cx.page_state.restore = None;
             if progress.percent().is_some() {
                 progress.cancel();
-                cx.page_state.welcome.restoring = Task::Idle;
+                let welcome = &mut cx.page_state.welcome;
+                welcome.cancelled_restoring = std::mem::take(&mut welcome.restoring);
                 cx.show_warning(tr!("bundles-stopped"), tr!("welcome-restore-stopped"));
             }
             // The dialog has shown a failure already.

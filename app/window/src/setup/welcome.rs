@@ -55,6 +55,8 @@ pub struct WelcomeState {
     created: Option<WorkspaceId>,
     /// Restoring of a workspace. It goes on if its dialog is closed.
     pub(super) restoring: Task<Outcome<RestoreSummary>>,
+    /// A restoring that the user has cancelled. It is kept so that its failure becomes no message.
+    pub(super) cancelled_restoring: Task<Outcome<RestoreSummary>>,
     example: Task<WorkspaceId>,
     /// Latest step of creating the example.
     example_progress: StepReport,
