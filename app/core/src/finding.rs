@@ -281,7 +281,7 @@ impl Wording<'_> {
                 .map_or_default(|(rated, standing)| self.describe_rating(rated, standing)),
             level: rated_level.or(checked_level).unwrap_or_default(),
             consequence: finding.consequence.clone(),
-            fix: crate::plan::action_title::fit_title(&fix),
+            fix: fix_title::fit_title(&fix),
             next_step,
             response: finding.response.clone(),
             note: self.note(),

@@ -7,6 +7,7 @@
 use std::{collections::BTreeMap, sync::LazyLock};
 
 use muster_base::ids::{NodeId, OptionId};
+use muster_model::content::action::MAX_TITLE;
 use muster_scoring::framework::{Framework, LocalizedText, Node};
 
 use super::levels::advice_at;
@@ -60,9 +61,19 @@ pub fn suggest_fix(framework: &Framework, question: &Node, level: &OptionId) -> 
     })
 }
 
+/// Returns `text` on one line, cut to the maximum length of a title.
+pub(crate) fn fit_title(text: &str) -> String {
+    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    if line.chars().count() <= MAX_TITLE {
+        return line;
+    }
+    let short: String = line.chars().take(MAX_TITLE - 1).collect();
+    format!("{}…", short.rsplit_once(' ').map_or(&*short, |(words, _)| words))
+}
+
 /// Returns a title made from the first sentence of `text`.
 pub(crate) fn title_from(text: &str) -> String {
-    crate::plan::action_title::fit_title(&first_sentence(text).replace(char::is_control, ""))
+    fit_title(&first_sentence(text).replace(char::is_control, ""))
 }
 
 /// Returns the first sentence of `text`, without its full stop. Abbreviations such as “Dr.” or

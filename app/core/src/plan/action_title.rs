@@ -1,14 +1,11 @@
 //! Suggested titles of new actions.
 
 use muster_base::ids::NodeId;
-use muster_model::{
-    content::action::{self, ActionOrigin},
-    snapshot::Review,
-};
+use muster_model::{content::action::ActionOrigin, snapshot::Review};
 use muster_scoring::framework::Framework;
 
 use crate::{
-    finding::suggest_fix,
+    finding::{fix_title::fit_title, suggest_fix},
     text::{i18n::tr, labels},
 };
 
@@ -38,14 +35,4 @@ fn framework_advice(framework: &Framework, review: &Review, question: &NodeId) -
     let node = framework.node(question)?;
     let level = framework.scale_of(node)?.options.get(outcome.option?)?;
     suggest_fix(framework, node, &level.id)
-}
-
-/// Returns `text` on one line, cut to the maximum length of a title.
-pub(crate) fn fit_title(text: &str) -> String {
-    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    if line.chars().count() <= action::MAX_TITLE {
-        return line;
-    }
-    let short: String = line.chars().take(action::MAX_TITLE - 1).collect();
-    format!("{}…", short.rsplit_once(' ').map_or(&*short, |(words, _)| words))
 }
