@@ -25,7 +25,7 @@ use self::process::{Typesetter, in_thread};
 /// The hidden argument that starts Muster as the typesetter.
 pub const TYPESETTER_ARGUMENT: &str = "--typesetter";
 
-/// Time limit for typesetting. A report of 600 pages takes four seconds.
+/// Time limit for typesetting and photos. A report of 600 pages takes four seconds.
 const TYPESET_LIMIT: Duration = Duration::from_mins(5);
 /// Time limit for all other calls.
 const SHORT_LIMIT: Duration = Duration::from_secs(30);
@@ -158,7 +158,7 @@ pub fn draw_png(svg: String) -> Result<DrawnPng, PdfError> {
 
 /// Prepares a JPEG, PNG, GIF or WebP file for a report.
 pub fn shrink_photo(file: Vec<u8>) -> Result<Photo, PdfError> {
-    call_program(&PdfRequest::ShrinkPhoto(file.into()))
+    Typesetter::start()?.call(&PdfRequest::ShrinkPhoto(file.into()), TYPESET_LIMIT, &|| false)
 }
 
 fn call_program<T: DeserializeOwned>(request: &PdfRequest) -> Result<T, PdfError> {
